@@ -17,8 +17,7 @@ internal static class FinalSteps
 
     /// <summary>Trains both models on the same batches.</summary>
     /// <param name="rows">The rows of a step.</param>
-    /// <param name="rate">The learning rate of the first half of the steps.</param>
-    public static void Run(Ensemble helped, UnaidedLearner? twin, ExampleStore stored, int rows, float rate, ulong seed)
+    public static void Run(Ensemble helped, UnaidedLearner? twin, ExampleStore stored, int rows, CanoeSettings settings, ulong seed)
     {
         var samples = new float[rows * helped.Model.FeatureCount];
         var labels = new int[rows];
@@ -26,6 +25,9 @@ internal static class FinalSteps
         {
             var random = new PortableRandom(seed, RandomStream);
             var usual = ensemble.Model.LearningRate;
+
+            // With specialists, a network learns with fixed statistics, and the faster rate makes it unstable.
+            var rate = ensemble.Stages.Count > 0 ? settings.LearningRate : settings.AloneRate;
             for (var left = Count; left > 0; left--)
             {
                 ensemble.Model.LearningRate = rate * Math.Min(1, 2f * left / Count);

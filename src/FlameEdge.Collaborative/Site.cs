@@ -174,7 +174,7 @@ public sealed class Site : ISite
     {
         if (_model is OwnNetwork && KnownClasses > 1)
         {
-            FinalSteps.Run(_ensemble, _twin, _provider.Examples, batchRows + _settings.ReplayedRows, _settings.AloneRate, _setup.Seed);
+            FinalSteps.Run(_ensemble, _twin, _provider.Examples, batchRows + _settings.ReplayedRows, _settings, _setup.Seed);
             _recall.Measure(_provider.Examples, _provider.Examples.Classes);
         }
     }

@@ -30,9 +30,11 @@ internal sealed class UnaidedLearner : IRemembered
     private const double MaxWeight = 3;
     private const int FittedRows = 32;
 
-    // Both models have learned the stored rows, so a smaller gain on them, in nats a row, is no reason to leave the even mix.
+    // Both models have learned the stored rows, so a smaller gain on them, in nats a row, is no reason to leave the usual mix.
     private const double ClearGain = 0.1;
-    private static readonly double[] s_fittedShares = [0.5, 0.3, 0.7, 0.1, 0.9];
+
+    // The twin has learned the older classes at the full rate, so it usually gets more weight.
+    private static readonly double[] s_fittedShares = [0.3, 0.1, 0.5, 0.7, 0.9];
     private readonly ISiteModel _network;
     private readonly Ensemble _alone;
     private readonly CanoeSettings _settings;
@@ -121,7 +123,7 @@ internal sealed class UnaidedLearner : IRemembered
     /// <summary>Favours the twin, after a specialist was evicted.</summary>
     public void Discredit() => _lead = Math.Min(_lead, -InitialLead);
 
-    /// <summary>Sets the most even share that fits the stored rows about as well as any other. Classes count equally.</summary>
+    /// <summary>Sets the first share that fits the stored rows about as well as any other. Classes count equally.</summary>
     public void FitShare(Ensemble helped, ExampleStore stored)
     {
         var classes = stored.Classes.Select(label => OfLabel(helped, label).Zip(OfLabel(_alone, label)).ToList()).ToList();

@@ -46,10 +46,10 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         _blob = entry?.Blob;
         var bytes = (_blob is null ? null : await state.BlobsOf(owner).ReadAsync(_blob, cancellationToken))
             ?? throw new StateException($"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning");
-        StoredContent.Read(owner.Value, () => site.Read(new SnapshotReader(entry?.AheadAt is { } end ? bytes[..end] : bytes)));
+        StoredContent.Read(owner.Value, () => site.Read(new SnapshotReader(bytes.AsMemory(0, entry?.AheadAt ?? bytes.Length))));
         if (entry?.AheadAt is { } start && site is Site { Ahead: var ahead })
         {
-            StoredContent.Read(owner.Value, () => ahead.Read(new SnapshotReader(bytes[start..])));
+            StoredContent.Read(owner.Value, () => ahead.Read(new SnapshotReader(bytes.AsMemory(start))));
         }
 
         if (directory is not null && entry!.Trust is { } trust) // Without an entry, the check above has thrown.
