@@ -1,6 +1,6 @@
 """own_loops.py TOOL AGENT FOLDER [PART…] is the long check `own-loops`. It needs PyTorch, Keras, scikit-learn and safetensors.
 
-Its parts are libraries, fleet and large. FOLDER is an empty folder for their files.
+Its parts are plain, libraries, fleet and large. FOLDER is an empty folder for their files.
 """
 
 import contextlib
@@ -61,6 +61,11 @@ def write_job(name: str, sites: list[str], model: dict[str, Any], rounds: int, t
     path = Path(f"{name}.json").resolve()
     path.write_text(json.dumps(job))
     return path
+
+
+def plain() -> None:
+    """With one site, a script learns what its plain loop learns."""
+    subprocess.run([sys.executable, HERE / "plain_loops.py"], env={**os.environ, "PYTHONPATH": str(SAMPLE / "python")}, check=True)
 
 
 def libraries() -> None:
@@ -217,7 +222,7 @@ def large() -> None:
 
 
 def main() -> None:
-    parts = {"libraries": libraries, "fleet": fleet, "large": large}
+    parts = {"plain": plain, "libraries": libraries, "fleet": fleet, "large": large}
     for name in sys.argv[4:] or parts:
         folder = Path(sys.argv[3], name)
         shutil.rmtree(folder, ignore_errors=True)

@@ -3,6 +3,7 @@
 import os
 import time
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import flameedge
@@ -26,6 +27,10 @@ class Client:
 
 if how == "flower":
     flameedge.flower(Client(), rows)
+elif how == "classes":
+    linear = SimpleNamespace(classes_=["jam" if rows == 20 else "leak", "ok"], coef_=np.zeros((1, 2)), intercept_=np.zeros(1))
+    for _ in flameedge.rounds(linear, rows):
+        linear.coef_ += 1
 else:
     for round in flameedge.rounds(weights, rows, lambda: {"rows": rows, "loss": 0.5, "weight": weights["w"][0]}):
         if how == "raises":

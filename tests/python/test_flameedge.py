@@ -1,6 +1,7 @@
 """Tests of flameedge.py that need only NumPy. `PythonLoopTests` runs them, with the module on PYTHONPATH."""
 
 import json
+import random
 import struct
 import tempfile
 import unittest
@@ -10,6 +11,7 @@ from typing import Any
 
 import flameedge
 import numpy as np
+from one_site import one_site
 
 
 class FileTests(unittest.TestCase):
@@ -77,6 +79,82 @@ class FileTests(unittest.TestCase):
             self.path.write_bytes(whole[:length])
             with self.assertRaisesRegex(ValueError, "not a whole safetensors file"):
                 flameedge.load({"w": np.zeros(2)}, self.path)
+
+
+def classifier(*classes: Any) -> SimpleNamespace:
+    return SimpleNamespace(classes_=np.array(classes), coef_=np.zeros((1, 2)), intercept_=np.zeros(1))
+
+
+class ClassesTests(unittest.TestCase):
+    def setUp(self) -> None:
+        self.path = Path(self.enterContext(tempfile.TemporaryDirectory()), "a.safetensors")
+
+    def test_a_file_fits_only_the_same_classes(self) -> None:
+        flameedge.save(classifier(0, 1), self.path)
+
+        flameedge.load(classifier(0.0, 1.0), self.path)
+        for other in [(1, 2), (1, 0), ("leak", "ok"), (0, 1, 2)]:
+            with self.assertRaisesRegex(ValueError, r"classes_ .* has \[0, 1\]"):
+                flameedge.load(classifier(*other), self.path)
+
+    def test_files_and_readers_without_classes_keep_working(self) -> None:
+        plain = {"coef_": np.ones((1, 2)), "intercept_": np.ones(1)}
+        model = classifier(0, 1)
+        flameedge.save(plain, self.path)
+        flameedge.load(model, self.path)
+        model.coef_ += 1
+
+        flameedge.save(model, self.path)
+        flameedge.load(plain, self.path)
+
+        self.assertEqual(plain["coef_"].tolist(), [[2, 2]])
+
+    def test_a_fit_that_changes_the_classes_is_refused(self) -> None:
+        model = classifier("leak", "ok")
+        with one_site(), self.assertRaisesRegex(ValueError, "classes_ .*jam.*leak"):
+            for _ in flameedge.rounds(model, rows=1):
+                model.classes_ = np.array(["jam", "ok"])
+
+
+class LoopTests(unittest.TestCase):
+    def test_a_score_changes_neither_the_weights_nor_the_random_numbers(self) -> None:
+        model = {"w": np.zeros(1)}
+
+        def step() -> dict[str, int]:
+            model["w"] += random.randrange(1000) + np.random.randint(1000)
+            return {"rows": 1}
+
+        ends = []
+        with one_site(rounds=3):
+            for loop in (range(3), flameedge.rounds(model, 1, evaluate=step)):
+                model["w"][0] = 0
+                random.seed(1)
+                np.random.seed(1)
+                for _ in loop:
+                    step()
+                ends.append(model["w"][0])
+
+        self.assertEqual(ends[0], ends[1])
+
+    def test_flower_takes_names_order_and_first_values_from_the_model(self) -> None:
+        model = {"z": np.ones(1, "f4"), "a": np.ones(1, "f8")}
+        client = SimpleNamespace(fit=lambda arrays, _: ([arrays[0] + 1, arrays[1] * 2], 1, {}))
+
+        with one_site(rounds=3) as result:
+            flameedge.flower(client, 1, model=model)
+
+        self.assertEqual(result, {"z": 4, "a": 8})
+        self.assertEqual(model, result)
+
+    def test_flower_refuses_an_answer_that_does_not_fit(self) -> None:
+        for answer, reason in [([], "0 arrays"), ([np.ones(1)], r"w with the shape \[1\]")]:
+            with one_site(), self.assertRaisesRegex(ValueError, reason):
+                flameedge.flower(SimpleNamespace(fit=lambda *_, answer=answer: (answer, 1, {})), 1, model={"w": np.ones(2)})
+
+    def test_flower_asks_for_the_model_if_the_client_gives_no_arrays(self) -> None:
+        for client in [SimpleNamespace(), SimpleNamespace(get_parameters=lambda _: [])]:
+            with self.assertRaisesRegex(ValueError, "model="):
+                flameedge.flower(client, 1)
 
 
 class WithoutAgentTests(unittest.TestCase):

@@ -10,10 +10,12 @@ FlameEdge puts this file on the path of each script that it starts. Copy it to u
 from __future__ import annotations
 
 import contextlib
+import gc
 import json
 import math
 import numbers
 import os
+import random
 import shutil
 import signal
 import socket
@@ -32,6 +34,8 @@ _Arrays = dict[str, NDArray[Any]]
 
 _PROTOCOL = 1
 _MAX_HEADER_BYTES = 16 << 20
+# The classes are metadata of a file, because older copies of this module refuse a tensor that they do not know.
+_CLASSES = "classes_"
 _TYPES = {
     "F64": "<f8", "F32": "<f4", "F16": "<f2", "I64": "<i8", "I32": "<i4", "I16": "<i2", "I8": "|i1",
     "U64": "<u8", "U32": "<u4", "U16": "<u2", "U8": "|u1", "BOOL": "|b1",
@@ -86,52 +90,73 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
     """Yields each round of the job, with the round's weights in `model`. Train the model in place.
 
     `rows` is the number of rows that the loop learns from. It is the weight of this worker's updates.
-    `evaluate` scores the model, and returns a dict with `rows` and any numbers.
+    `evaluate` scores the model, and returns a dict with `rows` and any numbers. It has no effect on the training.
     """
     hello = {"protocol": _PROTOCOL, "rows": int(rows), "can_evaluate": evaluate is not None, "group": _group(), **_describe(model)}
     with _connect() as pipe:
         _send(pipe, {}, hello)
         # These arrays are used again in each round, because new memory would take longer than the transfer.
         values: _Arrays = {}
+        classes = None
         while True:
             request, received = _receive(pipe, values)
             if request["do"] == "end":
                 return
             if request["do"] == "save":
-                _send(pipe, _aligned(model), {})
+                _send(pipe, _aligned(model), {_CLASSES: _classes(model)})
                 continue
 
             _put(model, received)
             if request["do"] == "load":
+                classes = request.get(_CLASSES)
+                if classes is None and _classes(model) is not None:
+                    print("classes_ is not compared with other sites: the first weights came without it. flameedge.save writes it")
+                _require_classes(model, classes, "the file of the first weights")
                 _send(pipe, {}, {"numbers": {}})
                 continue
 
             values = received
             if request["do"] == "evaluate" and evaluate is not None:
-                _send(pipe, {}, {"numbers": _numbers(evaluate())})
+                with _without_trace(model, values):
+                    score = _numbers(evaluate())
+                _send(pipe, {}, {"numbers": score})
                 continue
 
             # The answer is after minus before, both in the model's precision. Otherwise rounding would count as training.
             _copy_out(model, values)
             turn = Round(request)
             yield turn
+            _require_classes(model, classes, "the file of the first weights")
             _subtract_from(model, values)
             _send(pipe, values, {"numbers": turn._numbers, "has_read_proximal": turn._has_read_proximal})
 
 
-def flower(client: Any, rows: int) -> None:
-    """Runs an object with the methods of Flower's NumPyClient until the job ends. Its `config` is `settings`."""
-    held = {f"{place:04}": np.array(values) for place, values in enumerate(client.get_parameters(dict(settings)))}
+def flower(client: Any, rows: int, model: Any = None) -> None:
+    """Runs an object with the methods of Flower's NumPyClient until the job ends. Its `config` is `settings`.
+
+    `model` gives the names, the order and the first values of the arrays. Without it, they are those of `get_parameters`, numbered.
+    """
+    if model is None:
+        first = client.get_parameters(dict(settings)) if hasattr(client, "get_parameters") else []
+        model = {f"{place:04}": np.array(values) for place, values in enumerate(first)}
+        if not model:
+            raise ValueError("the client gives no arrays with get_parameters; name its network: flameedge.flower(client, rows, model=net)")
+    shapes = _describe(model)["shapes"]
+
+    def arrays() -> list[NDArray[Any]]:
+        return [_array(tensor).copy() for tensor in _tensors(model).values()]
 
     def evaluate() -> dict[str, Any]:
-        loss, count, metrics = client.evaluate([values.copy() for values in held.values()], dict(settings))
+        loss, count, metrics = client.evaluate(arrays(), dict(settings))
         return {**{name: value for name, value in metrics.items() if isinstance(value, numbers.Real)}, "loss": loss, "rows": count}
 
-    for turn in rounds(held, rows, evaluate if hasattr(client, "evaluate") else None):
-        trained, _, metrics = client.fit([values.copy() for values in held.values()], dict(settings))
-        if len(trained) != len(held):
-            raise ValueError(f"fit has returned {len(trained)} arrays, but get_parameters {len(held)}")
-        held.update({name: np.array(trained[place]) for place, name in enumerate(held)})
+    for turn in rounds(model, rows, evaluate if hasattr(client, "evaluate") else None):
+        returned, _, metrics = client.fit(arrays(), dict(settings))
+        if len(returned) != len(shapes):
+            raise ValueError(f"fit has returned {len(returned)} arrays, but it was given {len(shapes)}; return all, in the same order")
+        trained = {name: np.array(returned[place]) for place, name in enumerate(shapes)}
+        _require_fit(model, trained, "the answer of fit")
+        _put(model, trained)
         turn.report(loss=metrics.get("loss"), steps=metrics.get("steps"))
 
 
@@ -139,34 +164,101 @@ def save(model: Any, path: str | os.PathLike[str]) -> None:
     """Writes all tensors of a model as a safetensors file, such as a job's `model.path`."""
     tensors = _aligned(model)
     with open(path, "wb") as file:
-        _write(file, tensors, None)
+        _write(file, tensors, {_CLASSES: _classes(model)})
 
 
 def load(model: Any, path: str | os.PathLike[str]) -> None:
     """Loads a safetensors file, such as `model.safetensors`. Each tensor must fit the model. Its other tensors keep their values."""
     with open(path, "rb") as file:
         try:
-            tensors = _read(file, {})[1]
+            message, tensors = _read(file, {})
         except (EOFError, KeyError, TypeError, ValueError) as error:
             raise ValueError(f"{path} is not a whole safetensors file") from error
 
+    _require_classes(model, message.get(_CLASSES), str(path))
+    _require_fit(model, tensors, str(path))
+    _put(model, tensors)
+
+
+def _require_fit(model: Any, tensors: _Arrays, source: str) -> None:
     shapes = _describe(model)["shapes"]
     for name, values in tensors.items():
         if shapes.get(name) != list(values.shape):
             found = f"has it with the shape {shapes[name]}" if name in shapes else "has no tensor of this name"
-            raise ValueError(f"{path} has the tensor {name} with the shape {list(values.shape)}, but the model {found}")
-    _put(model, tensors)
+            raise ValueError(f"{source} has the tensor {name} with the shape {list(values.shape)}, but the model {found}")
+
+
+def _classes(model: Any) -> str | None:
+    """The classes of a classifier of scikit-learn, as JSON."""
+    return json.dumps(np.asarray(model.classes_).tolist(), default=str) if hasattr(model, "classes_") else None
+
+
+def _require_classes(model: Any, wanted: str | None, source: str) -> None:
+    """Each `fit` of scikit-learn numbers the classes that it sees, so equal shapes can stand for different classes."""
+    own = _classes(model)
+    if wanted is not None and own is not None and json.loads(own) != json.loads(wanted):
+        raise ValueError(
+            f"the model's classes_ are {own}, but {source} has {wanted}; "
+            "give each model all classes, such as with partial_fit(x, y, classes=ALL)"
+        )
+
+
+@contextlib.contextmanager
+def _without_trace(model: Any, values: _Arrays) -> Iterator[None]:
+    """Undoes what a score does to the next round and to the result. `values` are the weights that the model holds."""
+    torch, keras = sys.modules.get("torch"), sys.modules.get("keras")
+    with contextlib.ExitStack() as undo:
+        # In training mode, a score moves the statistics and the counter of a batch normalization.
+        buffers = dict(model.named_buffers()) if _is_torch(model) and hasattr(model, "named_buffers") else {}
+        local = {name: _array(tensor).copy() for name, tensor in _tensors(model).items() if name in buffers and name not in values}
+        undo.callback(_put, model, {**local, **values})
+        undo.callback(random.setstate, random.getstate())
+        undo.callback(np.random.set_state, np.random.get_state())
+        if torch is not None:
+            # A DataLoader draws a seed even if it does not shuffle.
+            undo.callback(torch.set_rng_state, torch.get_rng_state())
+            if torch.cuda.is_initialized():
+                undo.callback(torch.cuda.set_rng_state_all, torch.cuda.get_rng_state_all())
+            undo.callback(torch.set_grad_enabled, torch.is_grad_enabled())
+            # The model may be only a part of the script's network, or a dict of its tensors.
+            layers = [*_instances(torch.nn.Module), *(model.modules() if isinstance(model, torch.nn.Module) else [])]
+            undo.callback(_set_modes, [(layer, layer.training) for layer in layers if hasattr(layer, "training")])
+        if keras is not None and hasattr(keras, "random"):
+            for generator in _instances(keras.random.SeedGenerator):
+                undo.callback(generator.state.assign, _array(generator.state).copy())
+        yield
+
+
+def _instances(kind: type) -> list[Any]:
+    # isinstance would run the code of proxies and lazy modules.
+    return [one for one in gc.get_objects() if issubclass(type(one), kind)]
+
+
+def _set_modes(modes: list[tuple[Any, bool]]) -> None:
+    # Some layers do more in `train` than to set the flag: those of LoRA separate their weights again.
+    for layer, was_training in modes:
+        if layer.training != was_training:
+            layer.train(was_training)
+    # That call also reaches the inner layers, which the script may keep in another mode.
+    for layer, was_training in modes:
+        if layer.training != was_training:
+            layer.training = was_training
+
+
+def _is_torch(model: Any) -> bool:
+    """With PyTorch as its backend, a Keras model is a module too."""
+    return hasattr(model, "state_dict") and not any(kind.__module__.startswith(("keras.", "keras_core.")) for kind in type(model).__mro__)
 
 
 def _tensors(model: Any) -> Mapping[str, Any]:
     """The tensors of a model by name, without copying them."""
     if isinstance(model, MutableMapping):
         return model
+    if _is_torch(model):
+        return {name: tensor for name, tensor in model.state_dict().items() if hasattr(tensor, "copy_")}
     if hasattr(model, "get_weights"):
         # Keras numbers its layers anew for each model, so the position names a tensor.
         return {f"{place}.{weight.name.split('/')[-1].split(':')[0]}": weight for place, weight in enumerate(model.weights)}
-    if hasattr(model, "state_dict"):
-        return {name: tensor for name, tensor in model.state_dict().items() if hasattr(tensor, "copy_")}
     if "coef_" in getattr(model, "__dict__", {}):
         return {"coef_": model.coef_, "intercept_": model.intercept_}
     raise TypeError(
@@ -199,8 +291,11 @@ def _aligned(model: Any) -> _Arrays:
 
 
 def _put(model: Any, values: _Arrays) -> None:
-    if hasattr(model, "load_state_dict") and not hasattr(model, "get_weights"):
-        model.load_state_dict({name: sys.modules["torch"].from_numpy(new) for name, new in values.items()}, strict=False)
+    if _is_torch(model) and hasattr(model, "load_state_dict"):
+        # The model's own dict has the versions of its layers, and the entries that do not travel. Some layers need both.
+        state = model.state_dict()
+        state.update({name: sys.modules["torch"].from_numpy(new) for name, new in values.items()})
+        model.load_state_dict(state, strict=False)
         return
 
     tensors = _tensors(model)
@@ -245,8 +340,9 @@ def _bytes(values: NDArray[Any]) -> memoryview:
     return np.ascontiguousarray(values).reshape(-1).view(np.uint8).data
 
 
-def _write(file: IO[bytes], tensors: _Arrays, message: Mapping[str, Any] | None) -> None:
-    header: dict[str, Any] = {} if message is None else {"__metadata__": {"flameedge": json.dumps(message)}}
+def _write(file: IO[bytes], tensors: _Arrays, metadata: Mapping[str, str | None]) -> None:
+    given = {key: text for key, text in metadata.items() if text is not None}
+    header: dict[str, Any] = {"__metadata__": given} if given else {}
     end = 0
     for name, values in tensors.items():
         header[name] = {"dtype": _TYPE_NAMES[values.dtype.str], "shape": values.shape, "data_offsets": [end, end + values.nbytes]}
@@ -265,7 +361,7 @@ def _fill(file: Any, room: bytearray | memoryview) -> None:
 
 
 def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
-    """Reads a safetensors document, into the spare arrays where they fit. Returns its message and its tensors."""
+    """Reads a safetensors document, into the spare arrays where they fit. Returns its message with the classes, and its tensors."""
     prefix = bytearray(8)
     _fill(file, prefix)
     (length,) = struct.unpack("<Q", prefix)
@@ -274,7 +370,8 @@ def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
     text = bytearray(length)
     _fill(file, text)
     header = dict(json.loads(text))
-    message = json.loads((header.pop("__metadata__", None) or {}).get("flameedge", "{}"))
+    metadata = header.pop("__metadata__", None) or {}
+    message = {**json.loads(metadata.get("flameedge", "{}")), _CLASSES: metadata.get(_CLASSES)}
     tensors: _Arrays = {}
     end = 0
     for name, entry in sorted(header.items(), key=lambda one: list(one[1]["data_offsets"])):
@@ -306,7 +403,7 @@ def _connect() -> IO[bytes]:
 
 def _send(pipe: IO[bytes], tensors: _Arrays, message: Mapping[str, Any]) -> None:
     try:
-        _write(pipe, tensors, message)
+        _write(pipe, tensors, {"flameedge": json.dumps(message), _CLASSES: message.get(_CLASSES)})
     except OSError:
         _kill_group()
 

@@ -18,6 +18,9 @@ internal sealed class ChildPipe(Stream pipe)
 {
     private const string MessageKey = "flameedge";
 
+    // The first weights of a classifier of scikit-learn have its classes as metadata. Each child compares its own with them.
+    private const string ClassesKey = "classes_";
+
     // Only the first weights of a run have a size that is not known before.
     private const long MaxSavedBytes = 16L << 30;
     private const int PieceValues = TensorFile.PieceBytes / sizeof(float);
@@ -54,7 +57,7 @@ internal sealed class ChildPipe(Stream pipe)
             throw new PayloadException($"its model has more than {MaxSavedBytes >> 30} GiB");
         }
 
-        Store(target, TensorHeader.Of(header.Entries).ToBytes(), isFirst: true);
+        Store(target, TensorHeader.Of(header.Entries, ClassesOf(header)).ToBytes(), isFirst: true);
         for (var left = header.DataBytes; left > 0; left -= _piece.Length)
         {
             var part = _piece.AsMemory(0, (int)Math.Min(left, _piece.Length));
@@ -66,7 +69,9 @@ internal sealed class ChildPipe(Stream pipe)
     /// <summary>Sends all tensors of a file, as they are stored.</summary>
     public async Task LoadAsync(TensorFile file, CancellationToken cancellationToken)
     {
-        await WriteHeaderAsync(new("load"), file.Header.Entries, cancellationToken);
+        var metadata = ClassesOf(file.Header);
+        metadata[MessageKey] = JsonSerializer.Serialize(new ChildRequest("load"), ChildJson.Default.ChildRequest);
+        await pipe.WriteAsync(TensorHeader.Of(file.Header.Entries, metadata).ToBytes(), cancellationToken);
         for (var at = 0L; at < file.Header.DataBytes; at += _piece.Length)
         {
             var part = _piece.AsMemory(0, (int)Math.Min(file.Header.DataBytes - at, _piece.Length));
@@ -164,6 +169,9 @@ internal sealed class ChildPipe(Stream pipe)
             throw new PayloadException("its message is not one of flameedge.py", error);
         }
     }
+
+    private static Dictionary<string, string> ClassesOf(TensorHeader header) =>
+        header.Metadata.Where(static entry => entry.Key == ClassesKey).ToDictionary(StringComparer.Ordinal);
 
     private static bool AreSame(TensorEntry entry, TensorEntry? wanted) =>
         entry.Type == wanted?.Type && entry.Offset == wanted.Offset && entry.Shape.SequenceEqual(wanted.Shape);

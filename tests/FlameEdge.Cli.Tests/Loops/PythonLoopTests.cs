@@ -42,6 +42,15 @@ public sealed class PythonLoopTests : Tool
     }
 
     [Fact]
+    public async Task Sites_that_have_seen_different_classes_are_not_averaged()
+    {
+        var (exit, _, error) = await RunAsync(Run("model={ kind: own, trainer: mine, settings: { how: classes } }"));
+
+        Assert.Equal(ExitCode.JobFailed, exit);
+        Assert.Contains("the model's classes_ are", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_script_that_fails_twice_ends_the_run_with_its_last_lines()
     {
         var (exit, _, error) = await RunAsync(Run("model.settings.how=raises"));
