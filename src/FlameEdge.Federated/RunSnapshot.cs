@@ -116,7 +116,7 @@ public static class RunSnapshot
         using var trainer = OpenWithoutEngine(content, job);
         var kept = new ParameterSet(new ServerStep(job, layout, trainer is null ? null : Features.UpdatesOf(job, trainer)).Kept);
         UpdateCodec.Plain.Decode(new(ModelOf(content)), kept.Layout, kept.Values);
-        return new(layout, kept.Values[..layout.Length].ToArray());
+        return ReferenceEquals(kept.Layout, layout) ? kept : new(layout, kept.Values[..layout.Length].ToArray());
     }
 
     /// <summary>The last committed round, and the data description of the run; null if its workers agreed on none.</summary>

@@ -18,9 +18,21 @@ public static class PredictorModel
     /// <param name="loss">The job's loss; it decides how outputs become probabilities.</param>
     /// <param name="origin">The job and run that produced the model.</param>
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
-    public static byte[] Of(ReadOnlySpan<byte> network, DataDescription description, LossKind loss, ModelOrigin origin)
+    public static byte[] Of(ReadOnlySpan<byte> network, DataDescription description, LossKind loss, ModelOrigin origin) =>
+        Of(ModelProto.Parser.ParseFrom(network), description, loss, origin);
+
+    /// <summary>Builds the same file from a trainer's network with these values, and copies them only twice.</summary>
+    internal static byte[] Of(
+        OnnxTrainer trainer,
+        ReadOnlySpan<float> values,
+        DataDescription description,
+        LossKind loss,
+        ModelOrigin origin
+    ) => Of(SlicedCopies.Join(trainer.Exported(values)), description, loss, origin);
+
+    private static byte[] Of(ModelProto network, DataDescription description, LossKind loss, ModelOrigin origin)
     {
-        var (whole, input) = TextureGraph.Before(ModelProto.Parser.ParseFrom(network), description);
+        var (whole, input) = TextureGraph.Before(network, description);
         var predictor = PredictorGraph.Of(whole, input, loss, origin.Limit);
         ModelMetadata.Write(predictor, input, origin, ModelMetadata.Measured);
         return predictor.ToByteArray();

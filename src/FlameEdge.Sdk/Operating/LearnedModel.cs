@@ -27,10 +27,34 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
     /// <param name="fetch">Reads a file that the document names.</param>
     /// <exception cref="TopologyException">The job does not describe its model completely.</exception>
     /// <exception cref="ModelMismatchException">The values belong to another model.</exception>
-    public static async Task<LearnedModel> OfAsync(
+    public static Task<LearnedModel> OfAsync(
         JobDocument? document,
         ReadOnlyMemory<byte> snapshot,
         Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    ) => BuildAsync(document, snapshot, fetch, isOnlyPredictor: false);
+
+    /// <summary>Builds the file that agents use to classify live data.</summary>
+    /// <inheritdoc cref="MakeModel"/>
+    public static async Task<ReadOnlyMemory<byte>> PredictorAsync(
+        JobDocument? document,
+        ReadOnlyMemory<byte> snapshot,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    )
+    {
+        var learned = await BuildAsync(document, snapshot, fetch, isOnlyPredictor: true);
+        return learned.Files.Predictor
+            ?? throw new ModelMismatchException(
+                learned.Files.Notes is [var why, ..]
+                    ? why
+                    : "its workers agreed on no description of their data, so no predictor.onnx can be made"
+            );
+    }
+
+    private static async Task<LearnedModel> BuildAsync(
+        JobDocument? document,
+        ReadOnlyMemory<byte> snapshot,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch,
+        bool isOnlyPredictor
     )
     {
         if (document is null || PatternFilling.Example(document.Text) is not { Model: { } model } job)
@@ -45,9 +69,14 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             throw new ModelMismatchException($"the module '{model.Module}' exists only in the program that adds it");
         }
 
+        if (model.IsOwn && isOnlyPredictor)
+        {
+            throw new ModelMismatchException(OwnModel.NoPredictor);
+        }
+
         if (model.Path is not { } path)
         {
-            return Of(job, model, snapshot);
+            return Of(job, model, snapshot, isOnlyPredictor);
         }
 
         var file = Path.Combine(Directory.CreateTempSubdirectory("flame-edge-").FullName, "model.onnx");
@@ -57,29 +86,14 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
                 ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
-            return model.IsOwn ? OfWeights(job, model with { Path = file }, snapshot) : OfFile(job, model with { Path = file }, snapshot);
+            return model.IsOwn
+                ? OfWeights(job, model with { Path = file }, snapshot)
+                : OfFile(job, model with { Path = file }, snapshot, isOnlyPredictor);
         }
         finally
         {
             Directory.Delete(Path.GetDirectoryName(file)!, recursive: true); // The file is in the temporary folder that was created above.
         }
-    }
-
-    /// <summary>Builds the file that agents use to classify live data.</summary>
-    /// <inheritdoc cref="MakeModel"/>
-    public static async Task<ReadOnlyMemory<byte>> PredictorAsync(
-        JobDocument? document,
-        ReadOnlyMemory<byte> snapshot,
-        Func<string, Task<ReadOnlyMemory<byte>>> fetch
-    )
-    {
-        var learned = await OfAsync(document, snapshot, fetch);
-        return learned.Files.Predictor
-            ?? throw new ModelMismatchException(
-                learned.Weights is not null ? OwnModel.NoPredictor
-                : learned.Files.Notes is [var why, ..] ? why
-                : "its workers agreed on no description of their data, so no predictor.onnx can be made"
-            );
     }
 
     private static LearnedModel OfWeights(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
@@ -93,20 +107,20 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         return new(parameters.WrittenMemory, new(null, null, [])) { Weights = weights.ToArray() };
     }
 
-    private static LearnedModel OfFile(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
+    private static LearnedModel OfFile(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot, bool isOnlyPredictor)
     {
         try
         {
-            return Of(job, model, snapshot);
+            return Of(job, model, snapshot, isOnlyPredictor);
         }
         catch (ModelMismatchException)
         {
             // An older version may have begun the run, with fewer tensors.
-            return Of(job, model with { HasFormerTensors = true }, snapshot);
+            return Of(job, model with { HasFormerTensors = true }, snapshot, isOnlyPredictor);
         }
     }
 
-    private static LearnedModel Of(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
+    private static LearnedModel Of(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot, bool isOnlyPredictor)
     {
         var (round, description) = RunSnapshot.OriginOf(snapshot);
         if ((description?.SampleShape ?? model.Input, description?.Count ?? model.Classes) is not ({ } shape, { } classes))
@@ -123,13 +137,18 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
 
         // A job that only scores stores no state of its optimizer.
         var learned = RunSnapshot.ModelOf(snapshot, model.IsOnlyScored ? job with { Optimizer = new() } : job, trainer.Layout);
-        var parameters = new ArrayBufferWriter<byte>();
-        UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
-        var values = parameters.WrittenMemory;
         var origin = new ModelOrigin(job.Name.Value, round, learned.ContentHash())
         {
             Limit = description is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
         };
+        if (isOnlyPredictor && description is not null && trainer is OnnxTrainer network)
+        {
+            return new(default, ModelFiles.OnlyPredictor(job, description, network, learned.Values, origin));
+        }
+
+        var parameters = new ArrayBufferWriter<byte>();
+        UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
+        var values = parameters.WrittenMemory;
         return new(
             values,
             trainer is ScoredFile file

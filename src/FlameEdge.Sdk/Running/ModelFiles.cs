@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Rounds;
@@ -67,7 +68,28 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
         }
         catch (Exception error) when (error is ModelMismatchException or PayloadException)
         {
-            return new(network, null, [$"no predictor.onnx: {error.Message}"]);
+            return WithoutPredictor(network, error);
         }
     }
+
+    /// <summary>Builds only the predictor, which takes much less memory.</summary>
+    public static ModelFiles OnlyPredictor(
+        JobSpec job,
+        DataDescription description,
+        OnnxTrainer trainer,
+        ReadOnlySpan<float> values,
+        ModelOrigin origin
+    )
+    {
+        try
+        {
+            return new(null, PredictorModel.Of(trainer, values, description, job.Training.Loss, origin), []);
+        }
+        catch (Exception error) when (error is ModelMismatchException or PayloadException)
+        {
+            return WithoutPredictor(null, error);
+        }
+    }
+
+    private static ModelFiles WithoutPredictor(byte[]? network, Exception why) => new(network, null, [$"no predictor.onnx: {why.Message}"]);
 }

@@ -41,6 +41,24 @@ public class PredictorFileTests
     };
 
     [Fact]
+    public void A_predictor_made_from_values_has_the_same_bytes_and_copies_them_only_twice()
+    {
+        var spec = new ModelSpec { Kind = "mlp", Hidden = [700, 700] };
+        using var trainer = (OnnxTrainer)new OnnxEngine().Open(spec, [s_description.Width], s_description.Count, new());
+        var values = new float[trainer.Layout.Length];
+        trainer.Initialize(3);
+        trainer.Save(values);
+        var expected = PredictorModel.Of(trainer.Export(), s_description, LossKind.CrossEntropy, LearnedModel.Origin);
+        trainer.Initialize(4);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var made = PredictorModel.Of(trainer, values, s_description, LossKind.CrossEntropy, LearnedModel.Origin);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, made.Length * 5L / 2);
+        Assert.True(expected.AsSpan().SequenceEqual(made));
+    }
+
+    [Fact]
     public void Any_runtime_shows_names_and_origin()
     {
         using var model = new LearnedModel(s_description);

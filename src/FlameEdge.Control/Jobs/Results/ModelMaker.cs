@@ -11,7 +11,7 @@ namespace FlameEdge.Control.Jobs.Results;
 /// <param name="blobs">Stores the jobs' content and the model files.</param>
 internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
-    // Building a predictor can take 15 times its size in memory.
+    // Building a predictor can take seven times its size in memory.
     private const long LargestWithoutMonitor = 4_000_000;
     private readonly AsyncLock _turn = new();
 
