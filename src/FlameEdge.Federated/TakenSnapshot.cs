@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Security.Cryptography;
+using FlameEdge.Files;
 
 namespace FlameEdge.Federated;
 
@@ -39,16 +41,14 @@ internal sealed class TakenSnapshot
     public int ModelBytes => checked(_model.Length + (_held?.Length ?? 0));
 
     /// <summary>Joins the parts into one array.</summary>
-    public byte[] ToArray()
+    public byte[] ToArray() => ToSequence().ToArray();
+
+    /// <summary>The whole snapshot. The model is not copied.</summary>
+    public ReadOnlySequence<byte> ToSequence()
     {
-        var content = new byte[Length];
-        var written = 0;
-        Read(part =>
-        {
-            part.CopyTo(content.AsSpan(written));
-            written += part.Length;
-        });
-        return content;
+        var text = new ArrayBufferWriter<byte>(Text.Length);
+        Text.Read(text.Write);
+        return BufferSegment.Join(_held is null ? [text.WrittenMemory, _model] : [text.WrittenMemory, _model, _held]);
     }
 
     /// <summary>Passes the model, and then the workers' copy, to <paramref name="reader"/>.</summary>

@@ -27,11 +27,10 @@ public sealed class ContentExchange : IAsyncDisposable
 
     // Limits concurrent answers, because each may be a whole model.
     private readonly SemaphoreSlim _answering = new(4);
-    private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> _asked =
-        new();
+    private readonly ConcurrentDictionary<ContentRequest, bool> _asked = new();
     private readonly IChannel _channel;
     private readonly TimeProvider _time;
-    private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> _find;
+    private readonly Func<string, CancellationToken, ValueTask<ReadOnlySequence<byte>?>> _find;
     private readonly Action<WorkerId, ReadOnlyMemory<byte>> _onNote;
     private readonly Action<Peer> _joined;
     private readonly TaskGroup _tasks;
@@ -49,6 +48,16 @@ public sealed class ContentExchange : IAsyncDisposable
         Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find,
         Action<WorkerId, ReadOnlyMemory<byte>>? told = null,
         Action<Peer>? joined = null
+    )
+        : this(async (hash, token) => await find(hash, token) is { } content ? new(content) : null, channel, time, told, joined) { }
+
+    /// <summary>Serves content that lies in several parts, which need not be joined.</summary>
+    internal ContentExchange(
+        Func<string, CancellationToken, ValueTask<ReadOnlySequence<byte>?>> find,
+        IChannel channel,
+        TimeProvider time,
+        Action<WorkerId, ReadOnlyMemory<byte>>? told,
+        Action<Peer>? joined
     )
     {
         _channel = channel;
@@ -84,20 +93,11 @@ public sealed class ContentExchange : IAsyncDisposable
     /// <exception cref="ChannelException">
     /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>, or this end was closed.
     /// </exception>
-    public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
-        (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
-
-    /// <summary>
-    /// Fetches content, as a difference if the peer still has the known content. Most of the result then shares memory with
-    /// <paramref name="known"/>.
-    /// </summary>
-    internal async Task<ReadOnlySequence<byte>> FetchAsync(
-        WorkerId from,
-        string hash,
-        KnownContent? known,
-        TimeSpan bound,
-        CancellationToken cancellationToken
-    ) => (await RequestAsync(from, hash, known, bound, cancellationToken)).Content;
+    public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken)
+    {
+        using var content = await FetchAsync(from, hash, null, bound, cancellationToken);
+        return content.Bytes.ToArray();
+    }
 
     /// <summary>Sends a small note to a peer: JSON by convention, up to 16 KiB.</summary>
     public Task TellAsync(WorkerId to, ReadOnlyMemory<byte> note, CancellationToken cancellationToken) =>
@@ -115,8 +115,11 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    // Returns the received body, and the content that it encodes.
-    private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(
+    /// <summary>
+    /// Fetches content without copying it. The result lies in the channel's buffer, so dispose of it soon. If the peer sends a difference,
+    /// most of the result shares memory with <paramref name="known"/>.
+    /// </summary>
+    internal async Task<BlobContent> FetchAsync(
         WorkerId from,
         string hash,
         KnownContent? known,
@@ -131,7 +134,9 @@ public sealed class ContentExchange : IAsyncDisposable
             while (true)
             {
                 await ThereAsync(from, either.Token);
-                var arrived = _asked.GetOrAdd((from, hash), _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+                var request = new ContentRequest(from, hash);
+                BlobContent? result = null;
+                _asked[request] = true;
                 try
                 {
                     var gone = GoneAsync(from, either.Token);
@@ -145,23 +150,12 @@ public sealed class ContentExchange : IAsyncDisposable
                         },
                         either.Token
                     );
-                    if (await Task.WhenAny(arrived.Task, gone).WaitAsync(either.Token) == arrived.Task)
+                    if (await Task.WhenAny(request.Answer, gone).WaitAsync(either.Token) == request.Answer)
                     {
-                        var (kind, body) = await arrived.Task;
-                        if (kind == Absent)
+                        if (ContentOf(await request.Answer, from, hash, known) is { } content)
                         {
-                            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{_channel.Endpoint.Job}'")
-                            {
-                                Fault = ChannelFault.Refused,
-                            };
-                        }
-
-                        if (
-                            (kind == Content ? new(body) : ContentDifference.Apply(known?.Bytes ?? default, body)) is { } content
-                            && FileBlobStore.HashOf(content) == hash
-                        )
-                        {
-                            return (body, content);
+                            result = new(content, request);
+                            return result;
                         }
 
                         known = null; // The known content differed after all, so fetch the whole.
@@ -173,7 +167,11 @@ public sealed class ContentExchange : IAsyncDisposable
                 }
                 finally
                 {
-                    _asked.TryRemove((from, hash), out _);
+                    _asked.TryRemove(request, out _);
+                    if (result is null)
+                    {
+                        request.Dispose();
+                    }
                 }
             }
         }
@@ -188,6 +186,26 @@ public sealed class ContentExchange : IAsyncDisposable
         {
             throw TimedOut(from, hash, bound);
         }
+    }
+
+    // Null for a difference that does not give the content.
+    private ReadOnlySequence<byte>? ContentOf(Message answer, WorkerId from, string hash, KnownContent? known)
+    {
+        if (answer.Kind == Absent)
+        {
+            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{_channel.Endpoint.Job}'")
+            {
+                Fault = ChannelFault.Refused,
+            };
+        }
+
+        if (answer.Kind == Content)
+        {
+            return answer.Body;
+        }
+
+        var rebuilt = ContentDifference.Apply(known?.Bytes ?? default, answer.Body.ToArray());
+        return rebuilt is { } content && FileBlobStore.HashOf(content) == hash ? content : null;
     }
 
     // A monitor's model comes over the channel of a run, which may end meanwhile. That must not look as if the caller were cancelled.
@@ -238,9 +256,9 @@ public sealed class ContentExchange : IAsyncDisposable
         {
             if (item is MessageArrived arrived)
             {
-                using (arrived)
+                if (!Take(arrived))
                 {
-                    Take(arrived);
+                    arrived.Dispose();
                 }
 
                 continue;
@@ -254,18 +272,19 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    private void Take(MessageArrived arrived)
+    // Returns true if a request now owns the message.
+    private bool Take(MessageArrived arrived)
     {
         var head = arrived.Message.Head;
         if (arrived.Message.Kind == Note)
         {
             _onNote(arrived.Worker, head.ToArray());
-            return;
+            return false;
         }
 
         if (head.Length != HashLength)
         {
-            return;
+            return false;
         }
 
         var hash = Encoding.ASCII.GetString(head.Span);
@@ -274,26 +293,29 @@ public sealed class ContentExchange : IAsyncDisposable
             case Ask:
                 var known = arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null;
                 _tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
-                break;
-            case Content
-                when arrived.Message.Body.ToArray() is var body
-                    && _asked.TryGetValue((arrived.Worker, hash), out var wanted)
-                    && HashOf(body) == hash:
-                wanted.TrySetResult((Content, body));
-                break;
-            case Difference when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
-                wanted.TrySetResult((Difference, arrived.Message.Body.ToArray()));
-                break;
+                return false;
+            case Difference or Absent:
+            case Content when FileBlobStore.HashOf(arrived.Message.Body) == hash:
+                return Deliver(arrived, hash);
             // Releases up to 3bb77835 send empty content for a hash that they do not know.
-            case Content when arrived.Message.Body.IsEmpty && _asked.TryGetValue((arrived.Worker, hash), out var wanted):
-                wanted.TrySetResult((Absent, []));
-                break;
-            case Absent when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
-                wanted.TrySetResult((Absent, []));
-                break;
+            case Content when arrived.Message.Body.IsEmpty:
+                return Deliver(arrived with { Message = arrived.Message with { Kind = Absent } }, hash);
             default:
-                break;
+                return false;
         }
+    }
+
+    // One request gets the buffer, and may release it at once. So the others get their copies first.
+    private bool Deliver(MessageArrived arrived, string hash)
+    {
+        var waiting = _asked.Keys.Where(request => request.Wants(arrived.Worker, hash)).ToList();
+        foreach (var request in waiting.Skip(1))
+        {
+            var copy = new Message { Kind = arrived.Message.Kind, Body = new(arrived.Message.Body.ToArray()) };
+            request.TryAnswer(arrived with { Message = copy, Owner = null });
+        }
+
+        return waiting is [var first, ..] && first.TryAnswer(arrived);
     }
 
     private async Task AnswerAsync(WorkerId to, string hash, string? known, CancellationToken cancellationToken)
@@ -322,7 +344,7 @@ public sealed class ContentExchange : IAsyncDisposable
                         {
                             Kind = Content,
                             Head = head,
-                            Body = new ReadOnlySequence<byte>(content),
+                            Body = content,
                         }
                     : new Message { Kind = Absent, Head = head };
                 await _channel.SendAsync(to, answer, cancellationToken);

@@ -62,7 +62,7 @@ public class ContentExchangeTests
         await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), content, differences);
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
-        var fetched = await reader.FetchAsync(
+        using var fetched = await reader.FetchAsync(
             ContentEndpoint.Controller,
             ContentExchange.HashOf(content),
             new(ContentExchange.HashOf(known), new(known)),
@@ -70,7 +70,7 @@ public class ContentExchangeTests
             CancellationToken.None
         );
 
-        Assert.Equal(content, fetched.ToArray());
+        Assert.Equal(content, fetched.Bytes.ToArray());
         Assert.Equal(canDiffer ? [ContentExchange.HashOf(known)] : [], made);
     }
 
@@ -94,6 +94,48 @@ public class ContentExchangeTests
         _clock.Pass(TimeSpan.FromSeconds(10));
 
         Assert.Equal(ChannelFault.Refused, (await Assert.ThrowsAsync<ChannelException>(() => fetched)).Fault);
+    }
+
+    [Fact]
+    public async Task A_fetch_adds_no_copy_to_the_buffer_of_the_channel()
+    {
+        var model = new byte[16 << 20];
+        await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), model);
+        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
+        var hash = ContentExchange.HashOf(model);
+        var before = GC.GetTotalAllocatedBytes(precise: true);
+
+        using var fetched = await reader.FetchAsync(
+            ContentEndpoint.Controller,
+            hash,
+            null,
+            TimeSpan.FromSeconds(4),
+            CancellationToken.None
+        );
+
+        Assert.InRange(GC.GetTotalAllocatedBytes(precise: true) - before, 0, model.Length * 3L / 2);
+        Assert.Equal(model.Length, fetched.Bytes.Length);
+    }
+
+    [Fact]
+    public async Task Simultaneous_fetches_of_the_same_content_all_get_it()
+    {
+        await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [], 1), s_model);
+        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
+        var hash = ContentExchange.HashOf(s_model);
+
+        var fetched = Task.WhenAll(
+            Enumerable
+                .Range(0, 3)
+                .Select(_ => reader.FetchAsync(ContentEndpoint.Controller, hash, TimeSpan.FromSeconds(4), CancellationToken.None))
+        );
+        _clock.Pass(TimeSpan.FromMilliseconds(100));
+        await keeper.Placed!.PlaceAsync(
+            new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(s_reader)] = s_reader },
+            CancellationToken.None
+        );
+
+        Assert.All(await fetched, static content => Assert.Equal(s_model, content));
     }
 
     [Fact]

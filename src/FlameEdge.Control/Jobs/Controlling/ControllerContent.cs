@@ -36,7 +36,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         parts.Core.Models.CanMake = _maker is not null;
 
         // A channel's receive loop must not wait. If this note is dropped, the next checkpoint replaces it.
-        _channels = new(backend, _blobs, parts.Options, parts.Time, (job, agent, note) =>
+        _channels = new(backend, _blobs, parts.Memory, parts.Options, parts.Time, (job, agent, note) =>
             parts.Inbox.PostOrDrop(_ => Offer(job, agent, note))
         );
     }
@@ -163,7 +163,10 @@ internal sealed class ControllerContent : IAsyncDisposable
     {
         try
         {
-            if (WholeFiles.FileOf(submission.Wish) is not { } hash || await _blobs.ReadAsync(hash, cancellationToken) is not { } file)
+            if (
+                WholeFiles.FileOf(submission.Wish) is not { } hash
+                || await _parts.Memory.ReadAsync(hash, cancellationToken) is not { } file
+            )
             {
                 return submission;
             }

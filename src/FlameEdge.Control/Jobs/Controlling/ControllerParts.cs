@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -29,6 +30,9 @@ internal sealed record ControllerParts(
 
     /// <inheritdoc cref="Controller.GiveBackMemoryAsync"/>
     public Func<Task>? GiveBackMemoryAsync { get; init; }
+
+    /// <summary>Reads stored content for agents and standbys.</summary>
+    public ContentMemory Memory => field ??= new(State.BlobsOf(ContentEndpoint.Controller), GiveBackMemoryAsync);
 
     /// <inheritdoc cref="Controller.MakeModel"/>
     public MakeModel? MakeModel { get; init; }

@@ -14,12 +14,14 @@ namespace FlameEdge.Control.Jobs.Controlling;
 /// </summary>
 /// <param name="backend">Carries the channels.</param>
 /// <param name="blobs">The stored content.</param>
+/// <param name="memory">Reads that content for agents.</param>
 /// <param name="options">Names and timeouts.</param>
 /// <param name="time">The clock for timeouts.</param>
 /// <param name="noted">Called with the job, the agent and the note when an agent announces a checkpoint.</param>
 internal sealed class JobContentChannels(
     IChannelBackend backend,
     IBlobStore blobs,
+    ContentMemory memory,
     ControllerOptions options,
     TimeProvider time,
     Action<string, string, CheckpointNote> noted
@@ -88,16 +90,7 @@ internal sealed class JobContentChannels(
             };
         }
 
-        using var former = _last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
-        var known = former is null ? null : new KnownContent(name!, former.Bytes);
-        var content = await open.Exchange.FetchAsync(
-            ContentEndpoint.WorkerOf(new AgentId(agent)),
-            hash,
-            known,
-            options.FetchTimeout,
-            cancellationToken
-        );
-        _last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
+        await memory.TidyAfterAsync(await StoreAsync(open.Exchange, job, agent, hash, cancellationToken));
     }
 
     public async ValueTask DisposeAsync()
@@ -106,6 +99,17 @@ internal sealed class JobContentChannels(
         {
             await CloseAsync(job);
         }
+    }
+
+    // Returns the length of the content.
+    private async Task<long> StoreAsync(ContentExchange from, string job, string agent, string hash, CancellationToken cancellationToken)
+    {
+        using var former = _last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
+        var known = former is null ? null : new KnownContent(name!, former.Bytes);
+        var worker = ContentEndpoint.WorkerOf(new AgentId(agent));
+        using var content = await from.FetchAsync(worker, hash, known, options.FetchTimeout, cancellationToken);
+        _last[(job, agent)] = await blobs.PutAsync(content.Bytes, cancellationToken);
+        return content.Bytes.Length;
     }
 
     // A refused channel is closed, so that its subscriptions are free for other jobs.
@@ -175,12 +179,7 @@ internal sealed class JobContentChannels(
         }
 
         var isHash = hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower);
-        if (isHash && await blobs.ReadAsync(hash, cancellationToken) is { } content)
-        {
-            return content;
-        }
-
-        return null;
+        return isHash ? await memory.ReadAsync(hash, cancellationToken) : null;
     }
 
     private void OnCheckpointNote(string job, WorkerId worker, ReadOnlyMemory<byte> note)

@@ -90,7 +90,11 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
             await AnnounceAsync(cancellationToken);
         }
 
-        Task<byte[]> FetchAsync(string hash) =>
-            exchange.FetchAsync(ContentEndpoint.Controller, hash, parts.Options.FetchTimeout, cancellationToken);
+        async Task<byte[]> FetchAsync(string hash)
+        {
+            var content = await exchange.FetchAsync(ContentEndpoint.Controller, hash, parts.Options.FetchTimeout, cancellationToken);
+            await parts.Memory.TidyAfterAsync(content.Length);
+            return content;
+        }
     }
 }

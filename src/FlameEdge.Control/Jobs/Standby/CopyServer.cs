@@ -143,9 +143,7 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
             return known.Documents[hash];
         }
 
-        return StateList.IsHash(hash) && await _blobs.ReadAsync(hash, cancellationToken) is { } content
-            ? content
-            : default(ReadOnlyMemory<byte>?);
+        return StateList.IsHash(hash) ? await parts.Memory.ReadAsync(hash, cancellationToken) : null;
     }
 
     private sealed record Offer(string Hash, StateList List, Dictionary<string, ReadOnlyMemory<byte>> Documents);

@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
@@ -303,7 +304,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
     }
 
-    private ReadOnlyMemory<byte>? Find(string hash)
+    private ReadOnlySequence<byte>? Find(string hash)
     {
         lock (_gate)
         {

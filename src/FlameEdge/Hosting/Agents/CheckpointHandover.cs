@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
@@ -60,13 +61,11 @@ internal sealed class CheckpointHandover(
     public void Again() => _pulse.Send();
 
     /// <summary>A snapshot by its hash: the newest, or the one before; null for all others.</summary>
-    public ReadOnlyMemory<byte>? Find(string hash)
+    public ReadOnlySequence<byte>? Find(string hash)
     {
         var found = Waiting(hash);
         Note(found);
-
-        // A null array would become empty content.
-        return found is null ? default(ReadOnlyMemory<byte>?) : found.ToArray();
+        return found?.ToSequence();
     }
 
     /// <summary>

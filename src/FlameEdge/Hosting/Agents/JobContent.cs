@@ -45,7 +45,7 @@ internal sealed class JobContent : IAsyncDisposable
         JobId job,
         AgentId controller,
         long incarnation,
-        Func<string, ReadOnlyMemory<byte>?> find,
+        Func<string, ReadOnlySequence<byte>?> find,
         Func<string, string, byte[]?> differences,
         Action joined,
         CancellationToken cancellationToken
@@ -56,7 +56,7 @@ internal sealed class JobContent : IAsyncDisposable
         try
         {
             var channel = await backends[0].OpenAsync(ContentEndpoint.OfAgent(job, core.Agent, controller, incarnation), cancellationToken);
-            exchange = new ContentExchange(channel, core.Setup.Time, (hash, _) => new(find(hash)), joined: _ => joined())
+            exchange = new ContentExchange((hash, _) => new(find(hash)), channel, core.Setup.Time, told: null, joined: _ => joined())
             {
                 Differences = differences,
             };
@@ -147,7 +147,8 @@ internal sealed class JobContent : IAsyncDisposable
         var path = _folders.FileOf(job, hash + ending);
         if (!File.Exists(path) || await HashOfFileAsync(path, cancellationToken) != hash)
         {
-            DurableFile.Write(path, new ReadOnlySequence<byte>(await FetchAsync(hash, cancellationToken)));
+            using var content = await _exchange.FetchAsync(ContentEndpoint.Controller, hash, null, s_fetchBound, cancellationToken);
+            DurableFile.Write(path, content.Bytes);
         }
 
         return path;
