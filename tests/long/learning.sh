@@ -305,10 +305,11 @@ cameras() {
   "$python" -B tests/python/cameras.py "$root/${tool_dll%.dll}" "$program" "$work" "$shared" $parts
 }
 
-# ./test long own-loops [--program AGENT] [--parts 'libraries fleet large']
+# ./test long own-loops [--program AGENT] [--parts 'plain libraries fleet large predictor']
 # Uses the native agent AGENT, or publishes one. Needs mosquitto, and the PyTorch that ./test setup release installs.
 # Fails unless each library gives the weights of plain FedAvg, and a job on a secured fleet survives kills and leaves no process.
 # A model of 100 MB may take three times a plain pipe to the script and back. The script's agent may grow by five times the model.
+# The controller may need 400 MB for that model, and 500 MB to build a predictor of 40 MB.
 own_loops() {
   local program='' parts='' python=$root/artifacts/pytorch/bin/python
   read_options '--program --parts' '' "$@"

@@ -1,9 +1,10 @@
 """own_loops.py TOOL AGENT FOLDER [PART…] is the long check `own-loops`. It needs PyTorch, Keras, scikit-learn and safetensors.
 
-Its parts are plain, libraries, fleet and large. FOLDER is an empty folder for their files.
+Its parts are plain, libraries, fleet, large and predictor. FOLDER is an empty folder for their files.
 """
 
 import contextlib
+import hashlib
 import json
 import os
 import shutil
@@ -205,7 +206,7 @@ def plain_copy() -> float:
 
 
 def large() -> None:
-    """A model of 100 MB: the time of a round's way to the script and back, and the memory of the agents."""
+    """A model of 100 MB: the time of a round's way to the script and back, and the memory of the agents and the controller."""
     flameedge.save(loops.large_model(), "start.safetensors")
     job = write_job("large", ["line-1"], {"trainer": "mine", "path": "start.safetensors", "settings": {"kind": "large"}}, 6, top="line-2")
     with started({"mine": HERE / "loops.py"}) as running:
@@ -215,14 +216,40 @@ def large() -> None:
         plain = min(plain, plain_copy())
         times = [float(line.split()[-1]) for line in (running.folder / "line-1.log").read_text().splitlines() if "handover" in line]
         trainer, top = ((running.memory(site, "VmHWM") - idle[site]) / LARGE_BYTES for site in ("line-1", "line-2"))
+        tool("job", "show", "large", "--out", "learned")
+        peaks = [running.memory(name, "VmHWM") // 1_000_000 for name in ("controller", "line-2", "line-1")]
+    print(f"large: the controller peaks at {peaks[0]} MB, the aggregator's agent at {peaks[1]} MB, the trainer's at {peaks[2]} MB")
     ours = statistics.median(times[1:])
     print(f"large: to the script and back in {ours:.3f} s, a plain pipe in {plain:.3f} s: {ours / plain:.1f} times")
     print(f"large: at its peak, the trainer's agent has grown by {trainer:.1f} times the model, the aggregator's by {top:.1f} times")
-    assert ours <= 3 * plain and trainer <= 5
+    assert ours <= 3 * plain and trainer <= 5 and peaks[0] <= 400
+
+
+def predictor() -> None:
+    """The controller's memory for a built-in network of 40 MB. A monitor names the job, so the controller builds its predictor."""
+    Path("rows.csv").write_text("x,y,state\n" + "".join(f"{row % 7},{row % 5},{'ok' if row % 7 < 4 else 'worn'}\n" for row in range(32)))
+    job = write_job("wide", [], {"kind": "mlp", "hidden": [3160, 3160]}, rounds=1, top="line-2")
+    rows = {"name": "rows", "path": "rows.csv", "label": "state"}
+    job.write_text(json.dumps({**json.loads(job.read_text()), "datasets": [rows]}))
+    with started({}) as running:
+        path = running.folder / "line-3" / "agent.json"
+        live = {"name": "live", "filter": "plant/+/data", "deviceLevel": 1, "fields": ["x", "y"], "classes": ["ok", "worn"]}
+        added = {"telemetry": [{**live, "window": {"samples": 1}}], "monitors": [{"dataset": "live", "model": "wide"}]}
+        running.running["line-3"].terminate()
+        running.running["line-3"].wait()
+        path.write_text(json.dumps({**json.loads(path.read_text()), **added}))
+        running.start("line-3")
+        tool("job", "submit", job, "--with-data", "--watch")
+        tool("job", "show", "wide", "--out", "learned")
+        name = hashlib.sha256(Path("learned/predictor.onnx").read_bytes()).hexdigest()
+        until(lambda: any((running.folder / "controller").rglob(name)), "predictor at the controller that equals the tool's")
+        peak = running.memory("controller", "VmHWM") // 1_000_000
+    print(f"predictor: the controller peaks at {peak} MB")
+    assert peak <= 500
 
 
 def main() -> None:
-    parts = {"plain": plain, "libraries": libraries, "fleet": fleet, "large": large}
+    parts = {"plain": plain, "libraries": libraries, "fleet": fleet, "large": large, "predictor": predictor}
     for name in sys.argv[4:] or parts:
         folder = Path(sys.argv[3], name)
         shutil.rmtree(folder, ignore_errors=True)
