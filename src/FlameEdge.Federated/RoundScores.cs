@@ -20,22 +20,19 @@ internal static class RoundScores
         };
 
     /// <summary>The record with its model's score on the rows that trainers hold out.</summary>
-    public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description) =>
-        score.Named is { } named
-            ? round.With(named, score.Rows)
-            : round with
-            {
-                Accuracy = score.Numbers is null ? (double)score.Right / score.Rows : null,
-                Loss = score.Loss / score.Rows,
-                EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
-                Matrix = score.Matrix?.Named(description?.Classes),
-                Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
-                Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
-            };
-
-    private static RoundResult With(this RoundResult round, IReadOnlyDictionary<string, NamedSum> named, long rows)
+    public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description)
     {
-        var (accuracy, loss, metrics) = NamedSum.MeansOf(named);
-        return round with { Accuracy = accuracy, Loss = loss, Metrics = metrics, EvaluationRows = (int)Math.Min(rows, int.MaxValue) };
+        var total = score.ToSite();
+        return round with
+        {
+            Accuracy = total.Accuracy,
+            Loss = total.Loss,
+            EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
+            NonFiniteRows = score.NonFiniteRows > 0 ? (int)Math.Min(score.NonFiniteRows, int.MaxValue) : null,
+            Matrix = score.Matrix?.Named(description?.Classes),
+            Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
+            Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
+            Metrics = score.Named is null ? null : NamedSum.MeansOf(score.Named).Metrics,
+        };
     }
 }

@@ -334,6 +334,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             cause => LogNoFarewell(Context.Logger, Context.Worker.Id.Value, cause),
             cancellationToken
         );
+        await (_local!.Loop?.FinishAsync(_feed.End, _feed.Result, _reader!, cancellationToken) ?? Task.CompletedTask);
     }
 
     private async Task EndAsync(EndHead end, CancellationToken cancellationToken)

@@ -244,12 +244,25 @@ public abstract class TierAggregator : IRole
     {
         CrashPoint.Reach("middle-ended");
         var head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead); // The loop has ended, so End is not null.
+
+        // A copy, because the channel may still read it when the feed is disposed.
+        var result = new ReadOnlySequence<byte>(Feed.Result.ToArray());
+        var receivers = result.IsEmpty ? EndReceiverCount : Math.Max(EndReceiverCount, Lower.Peers.Count);
         return Farewell.SendAsync(
-            Farewell.Short,
+            Farewell.LimitOf(Farewell.Short, result, Rounds),
             _context.Time,
             async token =>
             {
-                await Lower.BroadcastAsync(new Message { Kind = MessageKind.End, Head = head }, EndReceiverCount, token);
+                await Lower.BroadcastAsync(
+                    new Message
+                    {
+                        Kind = MessageKind.End,
+                        Head = head,
+                        Body = result,
+                    },
+                    receivers,
+                    token
+                );
                 await Lower.LeaveAsync(token);
                 await Upper.LeaveAsync(token);
             },

@@ -77,6 +77,8 @@ public abstract class TopAggregator : IRole
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
 
+    private bool HasLoops => _context.Job.Model is { IsOwn: true };
+
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
     // A job whose model never changed has failed, however few rounds it has.
@@ -249,7 +251,9 @@ public abstract class TopAggregator : IRole
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
         await _channel!.JoinAsync(new PeerCard(0), cancellationToken);
-        if (!IsOver)
+
+        // A run that is resumed after its last round has started its loops again, and they need the result.
+        if (!IsOver || (HasLoops && _context.HasAllData))
         {
             await WaitForCohortAsync(cancellationToken);
         }
@@ -413,7 +417,7 @@ public abstract class TopAggregator : IRole
         var outgoing = _writer!.Next(_model!, _modelHash);
         var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
         // A user's loop may need as long for a score as for a round.
-        var wait = _context.Job.Model is { IsOwn: true } && Rounds.Deadline > s_lastScore ? Rounds.Deadline : s_lastScore;
+        var wait = HasLoops && Rounds.Deadline > s_lastScore ? Rounds.Deadline : s_lastScore;
         if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);
@@ -521,10 +525,9 @@ public abstract class TopAggregator : IRole
             : divergence is not null ? [divergence]
             : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1], _start.Score);
         var state = hasFailed ? "failed" : "completed";
-        _trainer!.Load(Model);
-        var end = Server.Travel == _trainer.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
+        var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
         var all = await _rounds.AllAsync(cancellationToken);
-        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, _trainer as IModelExporter)
+        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_trainer, end))
         {
             Description = _context.Description,
             Data = _context.Data,
@@ -534,7 +537,8 @@ public abstract class TopAggregator : IRole
         };
         _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
-        await BroadcastEndAsync(new EndHead(_run, state, reason), cancellationToken);
+        var result = HasLoops && !hasFailed ? ModelWriter.Encode(UpdateCodec.Plain, end) : default;
+        await BroadcastEndAsync(new EndHead(_run, state, reason), result, cancellationToken);
         if (hasFailed)
         {
             throw new JobFailedException(
@@ -545,7 +549,7 @@ public abstract class TopAggregator : IRole
     }
 
     // Offline workers learn of the end from the job's retained state.
-    private Task BroadcastEndAsync(EndHead end, CancellationToken cancellationToken)
+    private Task BroadcastEndAsync(EndHead end, ReadOnlySequence<byte> result, CancellationToken cancellationToken)
     {
         var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);
         var message = new Message
@@ -555,11 +559,12 @@ public abstract class TopAggregator : IRole
             Head = head,
         };
         return Farewell.SendAsync(
-            Farewell.Long,
+            Farewell.LimitOf(Farewell.Long, result, Rounds),
             _context.Time,
             async token =>
             {
-                await _channel!.BroadcastAsync(message, _cohort.Count, token);
+                var receivers = result.IsEmpty ? _cohort.Count : Math.Max(_cohort.Count, _channel!.Peers.Count);
+                await _channel!.BroadcastAsync(message with { Body = result }, receivers, token);
                 await EndCoordinationAsync(message, token);
                 await _channel.LeaveAsync(token);
             },

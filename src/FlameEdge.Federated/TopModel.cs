@@ -51,4 +51,17 @@ internal static class TopModel
 
         return first;
     }
+
+    /// <summary>Gives a run's result to its model, and returns what writes that as a file; null if nothing does.</summary>
+    public static IModelExporter? ExporterOf(ITrainer trainer, ParameterSet result)
+    {
+        if (trainer is OwnModel own)
+        {
+            own.Share(result.Memory);
+            return own;
+        }
+
+        trainer.Load(result.Values);
+        return trainer as IModelExporter;
+    }
 }

@@ -89,6 +89,7 @@ class Round:
 def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | None = None) -> Iterator[Round]:
     """Yields each round of the job, with the round's weights in `model`. Train the model in place.
 
+    After the last round of a completed job, `model` holds the job's result.
     `rows` is the number of rows that the loop learns from. It is the weight of this worker's updates.
     `evaluate` scores the model, and returns a dict with `rows` and any numbers. It has no effect on the training.
     """
@@ -97,7 +98,7 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
         _send(pipe, {}, hello)
         # These arrays are used again in each round, because new memory would take longer than the transfer.
         values: _Arrays = {}
-        classes = None
+        classes, has_first_weights = None, False
         while True:
             request, received = _receive(pipe, values)
             if request["do"] == "end":
@@ -108,10 +109,12 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
 
             _put(model, received)
             if request["do"] == "load":
-                classes = request.get(_CLASSES)
-                if classes is None and _classes(model) is not None:
-                    print("classes_ is not compared with other sites: the first weights came without it. flameedge.save writes it")
-                _require_classes(model, classes, "the file of the first weights")
+                # The second load brings the job's result.
+                if not has_first_weights:
+                    classes, has_first_weights = request.get(_CLASSES), True
+                    if classes is None and _classes(model) is not None:
+                        print("classes_ is not compared with other sites: the first weights came without it. flameedge.save writes it")
+                    _require_classes(model, classes, "the file of the first weights")
                 _send(pipe, {}, {"numbers": {}})
                 continue
 
@@ -136,7 +139,8 @@ def flower(client: Any, rows: int, model: Any = None) -> None:
 
     `model` gives the names, the order and the first values of the arrays. Without it, they are those of `get_parameters`, numbered.
     """
-    if model is None:
+    has_network = model is not None
+    if not has_network:
         first = client.get_parameters(dict(settings)) if hasattr(client, "get_parameters") else []
         model = {f"{place:04}": np.array(values) for place, values in enumerate(first)}
         if not model:
@@ -158,6 +162,9 @@ def flower(client: Any, rows: int, model: Any = None) -> None:
         _require_fit(model, trained, "the answer of fit")
         _put(model, trained)
         turn.report(loss=metrics.get("loss"), steps=metrics.get("steps"))
+    if not has_network and hasattr(client, "evaluate"):
+        # Only this method lets a client load the result without training it.
+        evaluate()
 
 
 def save(model: Any, path: str | os.PathLike[str]) -> None:

@@ -33,6 +33,9 @@ public sealed record RoundResult
     /// <summary>Number of these rows.</summary>
     public int? EvaluationRows { get; init; }
 
+    /// <summary>Number of these rows for which an own loop gave a loss that is not finite. The mean loss leaves them out.</summary>
+    public int? NonFiniteRows { get; init; }
+
     /// <summary>Scores of each class on these rows. Only the newest round has it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
 

@@ -1,4 +1,6 @@
+using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Exchange;
@@ -11,6 +13,10 @@ internal static class Farewell
 
     /// <summary>The limit for the top aggregator, a trainer and a member of a ring.</summary>
     public static readonly TimeSpan Long = TimeSpan.FromSeconds(10);
+
+    /// <summary>The limit for an end that may carry the job's result, which needs as long as a round's model.</summary>
+    public static TimeSpan LimitOf(TimeSpan usual, ReadOnlySequence<byte> result, RoundSpec rounds) =>
+        result.IsEmpty ? usual : (usual + rounds.Deadline).Bounded();
 
     /// <summary>Runs <paramref name="leave"/> until it ends, a channel fails or the time is over.</summary>
     /// <param name="leave">Sends the last messages and leaves the channels.</param>

@@ -121,7 +121,7 @@ internal sealed record VerdictHead(string Answer, string? Reason)
     public double? OnTheWay { get; init; }
 }
 
-/// <summary>Head of a <see cref="MessageKind.End"/>.</summary>
+/// <summary>Head of a <see cref="MessageKind.End"/>. If a job with own loops has completed, the body is its result.</summary>
 internal sealed record EndHead(string Run, string State, string? Reason);
 
 /// <summary>Source-generated JSON for the heads of messages and for stored state.</summary>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
@@ -43,6 +44,7 @@ internal sealed class ModelFeed : IAsyncDisposable
     private readonly TaskGroup _pump;
     private readonly List<ModelRequest> _pending = [];
     private ModelRequest? _current;
+    private MessageArrived? _result;
     private CancellationTokenSource _work = new();
     private bool _isUploading;
     private Exception? _fault;
@@ -71,6 +73,18 @@ internal sealed class ModelFeed : IAsyncDisposable
 
     /// <summary>How the aggregator ended the job; null while the job runs.</summary>
     public EndHead? End { get; private set; }
+
+    /// <summary>The model that came with <see cref="End"/>; empty if none did. It is valid until this feed is disposed.</summary>
+    public ReadOnlySequence<byte> Result
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _result?.Message.Body ?? default;
+            }
+        }
+    }
 
     /// <summary>Cancelled when the work on the current model is no longer needed.</summary>
     public CancellationToken Superseded
@@ -148,6 +162,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         await _pump.DisposeAsync();
         FinishCurrent();
         Forget(static _ => true);
+        _result?.Dispose();
         _work.Dispose();
     }
 
@@ -275,11 +290,12 @@ internal sealed class ModelFeed : IAsyncDisposable
                 var end = FederatedJson.Read(head, FederatedJson.Default.EndHead);
                 lock (_gate)
                 {
+                    _result ??= arrived.Message.Body.IsEmpty ? null : arrived;
                     End = end;
                     _work.Cancel();
+                    return ReferenceEquals(_result, arrived);
                 }
 
-                return false;
             default:
                 return false;
         }

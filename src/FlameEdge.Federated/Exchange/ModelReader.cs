@@ -57,6 +57,10 @@ internal sealed class ModelReader(UpdateCodec codec, SpareValues? spare = null)
         return Hold(head, changed);
     }
 
+    /// <summary>Decodes the result at a job's end, which is exact under each codec. It takes the place of the last model.</summary>
+    /// <inheritdoc cref="TryRead" path="/exception"/>
+    public ParameterSet ReadResult(ReadOnlySequence<byte> body, ParameterLayout layout) => Decode(UpdateCodec.Plain, body, layout);
+
     /// <summary>Frees the last model, unless the next one may arrive as its change.</summary>
     public void Free()
     {

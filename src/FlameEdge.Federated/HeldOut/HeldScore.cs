@@ -32,11 +32,18 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// <summary>All numbers of own loops, by name. Only they are valid then. Null if an engine has scored.</summary>
     public IReadOnlyDictionary<string, NamedSum>? Named { get; init; }
 
+    /// <summary>The rows of own loops whose loss is not finite. A loop that gives no loss has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long NonFiniteRows { get; init; }
+
     /// <summary>The score of each dataset below an aggregator; null in a trainer's message.</summary>
     public IReadOnlyDictionary<string, SiteScore>? Sites { get; init; }
 
     /// <summary>This score as that of one site.</summary>
-    public SiteScore ToSite() => new(Rows, Numbers is null ? (double)Right / Rows : null, Loss / Rows);
+    public SiteScore ToSite() =>
+        Named is not null && NamedSum.MeansOf(Named) is var (accuracy, loss, _)
+            ? new(Rows, accuracy, loss)
+            : new(Rows, Numbers is null ? (double)Right / Rows : null, Loss / Rows);
 
     /// <summary>Creates the score of one worker.</summary>
     public static HeldScore Of(string run, EvaluationResult score) =>
@@ -58,6 +65,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             Matrix?.Classes.Count == other.Matrix?.Classes.Count ? Matrix?.Plus(other.Matrix!) : null
         ) // The class counts are equal, so either both scores have a matrix or neither has.
         {
+            NonFiniteRows = NonFiniteRows + other.NonFiniteRows,
             Numbers = Numbers?.Count == other.Numbers?.Count ? Numbers?.Zip(other.Numbers!, static (a, b) => a.Plus(b)).ToList() : [],
         };
 
@@ -86,9 +94,10 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             return
                 message.Body.Length <= MaxBytes
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
-                    is { Rows: >= 0 and <= MaxRows, Right: >= 0 } score
+                    is { Rows: >= 0 and <= MaxRows, Right: >= 0, NonFiniteRows: >= 0 } score
                 && (score.Rows > 0 || message.Round == 0)
                 && score.Right <= score.Rows
+                && score.NonFiniteRows <= score.Rows
                 && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)
                 && (score.Matrix is null || score.Matrix.Rows == score.Rows)
                 && (

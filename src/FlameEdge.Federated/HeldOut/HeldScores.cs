@@ -163,8 +163,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         score with
         {
             Sites =
-                score.Named is not null ? null
-                : context.Plan.Find(from)?.Dataset is { } site
+                context.Plan.Find(from)?.Dataset is { } site
                     ? new Dictionary<string, SiteScore>(StringComparer.Ordinal) { [site.Value] = score.ToSite() }
                 : score.Sites is { } below ? SiteScores.Bounded(below)
                 : null,

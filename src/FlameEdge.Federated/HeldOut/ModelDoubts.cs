@@ -25,7 +25,7 @@ internal static class ModelDoubts
     /// <param name="last">The last round, if there was one.</param>
     /// <param name="start">The score of the model that the run started from, if it has one.</param>
     public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last, StartScore? start = null) =>
-        [.. DataDoubts.OfStart(context), .. OfLoss(context.Job, last, start), .. OfLast(context, last)];
+        [.. DataDoubts.OfStart(context), .. OfLoss(context.Job, last, start), .. OfChange(context.Job, last), .. OfLast(context, last)];
 
     private static string[] OfLoss(JobSpec job, RoundResult? last, StartScore? start) =>
         last is not null && IsJudged(job) && WorseEnd.Of(start, last) is { } doubt ? [doubt] : [];
@@ -37,18 +37,14 @@ internal static class ModelDoubts
             return [];
         }
 
-        if (context.Job.Model is { IsOwn: true })
-        {
-            return last.EvaluationRows is { } rows ? Of(rows, null, null) : [HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores];
-        }
-
-        var ofPlan = EvaluationData.Doubt(context.Plan);
+        // An own loop chooses the rows that it scores.
+        var ofPlan = context.Job.Model is { IsOwn: true } ? null : EvaluationData.Doubt(context.Plan);
 
         // These doubts are about the learned rows, and a job that only scores has none.
         var ofData = context.Job.Model is { IsOnlyScored: true } ? [] : DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
-        if (last is { Accuracy: null, Numbers: null })
+        if (last is { Accuracy: null, Numbers: null, EvaluationRows: null })
         {
-            return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived), .. ofData];
+            return [ofPlan ?? WhyNoScore(context), .. ofData];
         }
 
         var mayBeSamples =
@@ -56,7 +52,52 @@ internal static class ModelDoubts
             && context.Description is { Window: null, Shape: null }
             && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
         var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
-        return [.. ofData.Concat(ofScores).Prepend(ofPlan).Append(SiteScores.Doubt(last)).OfType<string>()];
+        string?[] doubts = [ofPlan, .. ofData, .. ofScores, SiteScores.Doubt(last), SiteScores.DoubtOfLoss(last), OfRings(context)];
+        return [.. doubts.OfType<string>()];
+    }
+
+    private static string WhyNoScore(RoleContext context) =>
+        context.Job.Model is { IsOwn: true } ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
+        : HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices
+        : NoneArrived;
+
+    // An early stop that chooses the round before the last also gives equal hashes. An engine always trains the model that it gets.
+    private static string[] OfChange(JobSpec job, RoundResult? last) =>
+        job.Model is { IsOwn: true }
+        && last is { Outcome: RoundOutcome.Completed }
+        && last.Model == last.Base
+        && last.BestRound != last.Round - 1
+            ? [$"round {last.Round} has left the model unchanged: check that the loop trains it in each round, and not a copy"]
+            : [];
+
+    // Only the loop of a ring's first member scores.
+    private static string? OfRings(RoleContext context)
+    {
+        if (context.Job.Model is not { IsOwn: true })
+        {
+            return null;
+        }
+
+        var rings = context
+            .Job.Graph.Channels.Where(static channel => channel.Pair.First == channel.Pair.Second)
+            .Select(static channel => channel.Name)
+            .ToList();
+        var trainers = context.FindChannel(FunctionTags.RingAllReduce) is { } own
+            ? context.CohortOf(own)
+            :
+            [
+                .. context
+                    .Plan.Experiment(context.Worker)
+                    .Select(id => context.Plan.Find(id))
+                    .OfType<WorkerPlan>()
+                    .Where(static worker => worker.Dataset is not null),
+            ];
+        var places = trainers.SelectMany(static worker => worker.Groups).Where(place => rings.Contains(place.Key)).ToList();
+        var silent = places.Count - places.Distinct().Count();
+        return silent > 0
+            ? $"the score is that of {trainers.Count - silent} of {trainers.Count} trainers, because only one member of a ring scores: "
+                + "score the model at each site after the loop"
+            : null;
     }
 
     /// <summary>The warnings that follow from the scores alone.</summary>

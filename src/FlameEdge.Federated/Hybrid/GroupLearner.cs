@@ -162,6 +162,13 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     public Task LeaveAsync(CancellationToken cancellationToken) =>
         _uplink.IsJoined ? _uplink.LeaveAsync(cancellationToken) : Task.CompletedTask;
 
+    /// <summary>Copies the model that came with the aggregator's end, because the ring may read it after the uplink is closed.</summary>
+    public ReadOnlySequence<byte> CopyResult() => new(_uplink.Result.ToArray());
+
+    /// <summary>Ends this member's own loop, if it has one.</summary>
+    public Task FinishLoopAsync(EndHead? end, ReadOnlySequence<byte> result, CancellationToken cancellationToken) =>
+        _training.Loop?.FinishAsync(end, result, new ModelReader(UpdateCodec.Plain), cancellationToken) ?? Task.CompletedTask;
+
     public async ValueTask DisposeAsync()
     {
         await _uplink.DisposeAsync();

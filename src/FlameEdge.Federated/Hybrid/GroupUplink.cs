@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
@@ -46,6 +47,9 @@ internal sealed partial class GroupUplink : IAsyncDisposable
 
     /// <summary>How the job ended; null while it has not.</summary>
     public EndHead? End => _feed.End;
+
+    /// <inheritdoc cref="ModelFeed.Result"/>
+    public ReadOnlySequence<byte> Result => _feed.Result;
 
     /// <summary>Completes when <see cref="PollAsync"/> has something new.</summary>
     public Task? News => _sending.Completion ?? _asking.Completion ?? _superseded;

@@ -54,7 +54,11 @@ public sealed class HybridTrainer(RoleContext context) : IRole
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("group-ended");
-        await _circle!.LeaveAsync(_learner!.End, cancellationToken);
+        var end = _learner!.End;
+        var result = _learner.CopyResult();
+        await _circle!.LeaveAsync(end, result, cancellationToken);
         await _learner.LeaveAsync(cancellationToken);
+        await _circle.StopTrainingAsync();
+        await _learner.FinishLoopAsync(_circle.End, result.IsEmpty ? _circle.Result : result, cancellationToken);
     }
 }

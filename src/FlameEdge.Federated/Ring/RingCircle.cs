@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
@@ -51,6 +52,9 @@ internal sealed class RingCircle : IAsyncDisposable
 
     /// <summary>How the group ended; null while it has not.</summary>
     public EndHead? End => _ownEnd ?? _receiver.End;
+
+    /// <inheritdoc cref="RingReceiver.Result"/>
+    public ReadOnlySequence<byte> Result => _receiver.Result;
 
     /// <summary>True if this member has the lowest name of those online.</summary>
     public bool IsCoordinator => _link.IsCoordinator;
@@ -116,15 +120,19 @@ internal sealed class RingCircle : IAsyncDisposable
             }
         }
 
-        await LeaveAsync(own, cancellationToken);
+        await LeaveAsync(own, default, cancellationToken);
     }
 
     /// <summary>Leaves the ring. If <paramref name="own"/> is not null, it is sent to all members as the job's end.</summary>
-    public Task LeaveAsync(EndHead? own, CancellationToken cancellationToken)
+    /// <param name="result">The model that goes with that end; empty for none.</param>
+    public Task LeaveAsync(EndHead? own, ReadOnlySequence<byte> result, CancellationToken cancellationToken)
     {
         _ownEnd = own ?? _ownEnd;
-        return _link.LeaveAsync(own, cancellationToken);
+        return _link.LeaveAsync(own, result, cancellationToken);
     }
+
+    /// <inheritdoc cref="RingTraining.StopAsync"/>
+    public Task StopTrainingAsync() => _training.StopAsync();
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -198,7 +198,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     public EndHead ReportEnd(string? reason)
     {
         var state = reason is null ? "completed" : "failed";
-        Trainer.Load(_model.Values);
+        var exporter = TopModel.ExporterOf(Trainer, _model);
         if (_rounds is [.., { EvaluationRows: not null } last])
         {
             _rounds[^1] = SiteScores.AddTo(last, Trainer, _evaluation, CancellationToken.None);
@@ -207,7 +207,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         // Another member may have scored the last round on its own rows.
         var start = _context.HasAllData || _context.Job.Evaluation is not null ? _start.Score : _rounds.LastOrDefault()?.Start;
         var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault(), start) : [];
-        var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, Trainer as IModelExporter);
+        var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, exporter);
         _context.Observer.JobEnded(
             _context.Worker.Id,
             end with
@@ -221,6 +221,12 @@ internal sealed class RingLearner : IRingWork, IDisposable
         CrashPoint.Reach("job-ended");
         return new EndHead(_run, state, reason);
     }
+
+    /// <summary>Ends the own loop of a completed job, if this member has one.</summary>
+    public Task FinishLoopAsync(CancellationToken cancellationToken) =>
+        _training.Loop is not { } loop ? Task.CompletedTask
+        : CanTrain ? loop.FinishWithoutAsync("it has missed its ring's last round", cancellationToken)
+        : loop.FinishAsync(_model.Memory, cancellationToken);
 
     public void Dispose() => _training.Dispose();
 

@@ -74,16 +74,16 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     public void Call(WorkerId member) => Send(member, Head(RingHead.Call), default, () => IsCoordinator);
 
     /// <summary>Leaves the ring. If <paramref name="end"/> is not null, it is sent to all members first.</summary>
-    public Task LeaveAsync(EndHead? end, CancellationToken cancellationToken) =>
+    public Task LeaveAsync(EndHead? end, ReadOnlySequence<byte> result, CancellationToken cancellationToken) =>
         Farewell.SendAsync(
-            Farewell.Long,
+            Farewell.LimitOf(Farewell.Long, result, context.Job.Rounds),
             context.Time,
             async token =>
             {
                 if (end is not null)
                 {
                     var message = new Message { Kind = MessageKind.End, Head = FederatedJson.Write(end, FederatedJson.Default.EndHead) };
-                    await channel.BroadcastAsync(message, Present.Count, token);
+                    await channel.BroadcastAsync(message with { Body = result }, Present.Count, token);
                 }
 
                 await channel.LeaveAsync(token);

@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
@@ -22,6 +23,9 @@ internal sealed partial class RingReceiver(
 {
     /// <summary>The end of the job that another member has sent; null until then.</summary>
     public EndHead? End { get; private set; }
+
+    /// <summary>The model that came with the end; empty if none did.</summary>
+    public ReadOnlySequence<byte> Result { get; private set; }
 
     /// <summary>Handles an event and disposes it.</summary>
     public async Task TakeAsync(ChannelEvent? item, CancellationToken cancellationToken)
@@ -95,6 +99,7 @@ internal sealed partial class RingReceiver(
         {
             case MessageKind.End:
                 End = FederatedJson.Read(arrived.Message.Head.Span, FederatedJson.Default.EndHead);
+                Result = new(arrived.Message.Body.ToArray());
                 return false;
             case MessageKind.Ring:
                 var head = FederatedJson.Read(arrived.Message.Head.Span, RingJson.Default.RingHead);

@@ -55,6 +55,11 @@ public sealed class RingTrainer(RoleContext context) : IRole
         {
             throw new JobFailedException(failure);
         }
+
+        if (_circle.End?.State != "failed")
+        {
+            await learner.FinishLoopAsync(cancellationToken);
+        }
     }
 
     private async Task RoundAsync(CancellationToken cancellationToken)

@@ -19,6 +19,7 @@ internal sealed record KeptRound(RoundResult Record, string? Blob = null)
             Accuracy = Record.Accuracy,
             Loss = Record.Loss,
             EvaluationRows = Record.EvaluationRows,
+            NonFiniteRows = Record.NonFiniteRows,
             Matrix = Record.Matrix,
             Sites = Record.Sites,
             Numbers = Record.Numbers,

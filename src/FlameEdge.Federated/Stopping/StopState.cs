@@ -49,12 +49,12 @@ internal sealed record StopState
         }
 
         // Losses on different rows cannot be compared. The search starts again when a gateway has joined, or stays away.
-        if (round.EvaluationRows < Best?.Record.EvaluationRows && Partial < patience)
+        if (RowsOfLoss(round) < RowsOfLoss(Best?.Record) && Partial < patience)
         {
             return this with { Partial = Partial + 1 };
         }
 
-        if (Best is null || round.EvaluationRows != Best.Record.EvaluationRows)
+        if (Best is null || RowsOfLoss(round) != RowsOfLoss(Best.Record))
         {
             return new()
             {
@@ -75,4 +75,6 @@ internal sealed record StopState
             IsFlat = !isPerfect && round.Round < EarlyPatiences * patience && loss <= Best.Record.Loss * (1 + FlatShare),
         };
     }
+
+    private static int? RowsOfLoss(RoundResult? round) => round?.EvaluationRows - (round?.NonFiniteRows ?? 0);
 }

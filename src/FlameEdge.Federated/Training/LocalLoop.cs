@@ -1,7 +1,10 @@
+using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Loops;
+using FlameEdge.Parameters;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -9,11 +12,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Training;
 
 /// <summary>Trains and scores with a user's own loop, and checks that the loop does what the job's methods need.</summary>
-internal sealed class LocalLoop(RoleContext context, ILoop loop)
+internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout layout)
 {
     private const int NamesShown = 3;
 
     private readonly HashSet<string> _warnings = new(StringComparer.Ordinal);
+    private int _idleRounds;
 
     /// <summary>The number of rows that the loop learns from.</summary>
     public int Rows => (int)loop.Offer.Rows;
@@ -25,7 +29,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop)
     public static async Task<LocalLoop> OpenAsync(RoleContext context, OwnModel model, CancellationToken cancellationToken)
     {
         var loop = context.OwnLoop ?? throw new TopologyException($"{context.Worker.Id} has no loop; run it with JobRunner");
-        var local = new LocalLoop(context, loop);
+        var local = new LocalLoop(context, loop, model.Layout);
         if (loop.Offer.Rows is < 1 or > int.MaxValue)
         {
             throw local.Failed($"has {loop.Offer.Rows} rows, but needs 1 to {int.MaxValue}; check its data");
@@ -66,7 +70,20 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop)
             );
         }
 
-        return new(Rows, StepsOf(report), LossOf(report));
+        var result = new TrainingResult(Rows, StepsOf(report), LossOf(report));
+
+        // One such round may be chance: the received model can be the best one for this site's rows.
+        _idleRounds = change.Span.ContainsAnyExcept(0f) ? 0 : _idleRounds + 1;
+        if (_idleRounds > 1)
+        {
+            WarnOnce(
+                nameof(Train),
+                $"round {round} has left its weights unchanged again; train the model that the loop was given, and not a copy",
+                isOfData: true
+            );
+        }
+
+        return result;
     }
 
     /// <summary>Scores a model; null if the loop gives no score, or if the score must stay on this gateway.</summary>
@@ -88,7 +105,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop)
             throw Failed("gives a score without a whole number of rows; return rows beside the other numbers");
         }
 
-        var score = rows > 0 ? new HeldScore(run, (long)rows, 0, null, null) { Named = SumsOf(numbers, (long)rows) } : null;
+        var score = rows > 0 ? ScoreOf(run, numbers, (long)rows) : null;
         if (score?.Named is not { } sums || !HeldScores.IsSecret(context.Job))
         {
             return score;
@@ -99,11 +116,71 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop)
         return null;
     }
 
+    /// <summary>Ends the loop with the result that came with the job's end. Does nothing unless the job has completed.</summary>
+    /// <param name="reader">Gives its buffer for the values.</param>
+    public Task FinishAsync(EndHead? end, ReadOnlySequence<byte> body, ModelReader reader, CancellationToken cancellationToken)
+    {
+        if (end?.State != "completed")
+        {
+            return Task.CompletedTask;
+        }
+
+        try
+        {
+            return body.IsEmpty
+                ? FinishWithoutAsync("a worker above it is of an older version", cancellationToken)
+                : FinishAsync(reader.ReadResult(body, layout).Memory, cancellationToken);
+        }
+        catch (Exception error) when (error is PayloadException or ModelMismatchException)
+        {
+            return FinishWithoutAsync($"that cannot be read ({error.Message})", cancellationToken);
+        }
+    }
+
+    /// <summary>Ends the loop of a completed job with its result. A fault of the loop no longer fails the job.</summary>
+    public async Task FinishAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await loop.FinishAsync(result, cancellationToken);
+        }
+        catch (Exception error) when (error is UserCodeException or ModelMismatchException)
+        {
+            WarnOfNoResult("it has failed");
+            context.LogLocally(((error as UserCodeException)?.WithDetail() ?? error).Message);
+        }
+    }
+
+    /// <summary>Ends the loop of a completed job whose result this worker lacks.</summary>
+    public Task FinishWithoutAsync(string cause, CancellationToken cancellationToken)
+    {
+        WarnOfNoResult(cause);
+        return FinishAsync(default, cancellationToken);
+    }
+
+    private void WarnOfNoResult(string cause) =>
+        WarnOnce(nameof(WarnOfNoResult), $"it ends without the job's result, because {cause}; use the job's {OwnModel.ResultFile}");
+
+    private HeldScore ScoreOf(string run, IReadOnlyDictionary<string, double> numbers, long rows)
+    {
+        var sums = SumsOf(numbers, rows);
+        var isNotFinite = numbers.ContainsKey(NamedSum.Loss) && !sums.ContainsKey(NamedSum.Loss);
+        if (isNotFinite)
+        {
+            WarnOnce(nameof(ScoreOf), "its score has no finite loss; check its rows and its function that evaluates", isOfData: true);
+        }
+
+        return new(run, rows, 0, null, null) { Named = sums, NonFiniteRows = isNotFinite ? rows : 0 };
+    }
+
     private Dictionary<string, NamedSum> SumsOf(IReadOnlyDictionary<string, double> numbers, long rows)
     {
         var given = numbers.Where(static number => number.Key != "rows").ToList();
         var sums = NamedSum.Bounded(given.Select(number => KeyValuePair.Create(number.Key, new NamedSum(rows, number.Value * rows))));
-        if (given.Select(static number => number.Key).Where(name => !sums.ContainsKey(name)).ToList() is [_, ..] dropped)
+        if (
+            given.Select(static number => number.Key).Where(name => name != NamedSum.Loss && !sums.ContainsKey(name)).ToList()
+            is [_, ..] dropped
+        )
         {
             WarnOnce(
                 nameof(SumsOf),
@@ -141,11 +218,21 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop)
         }
     }
 
-    private void WarnOnce(string topic, string text)
+    private void WarnOnce(string topic, string text, bool isOfData = false)
     {
-        if (_warnings.Add(topic))
+        if (!_warnings.Add(topic))
         {
-            context.Observer.Say(context.Worker.Id, $"warning: trainer '{Trainer}': {text}");
+            return;
+        }
+
+        var line = $"warning: trainer '{Trainer}': {text}";
+        if (isOfData && HeldScores.IsSecret(context.Job))
+        {
+            context.LogLocally(line);
+        }
+        else
+        {
+            context.Observer.Say(context.Worker.Id, line);
         }
     }
 

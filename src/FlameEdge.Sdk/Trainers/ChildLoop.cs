@@ -24,6 +24,7 @@ internal sealed class ChildLoop(IReadOnlyList<string> command, LoopSite site) : 
     private LoopOffer? _offer;
     private OwnModel? _model;
     private UserCodeException? _fault;
+    private bool _isFinished;
 
     public LoopOffer Offer => _offer ?? throw new InvalidOperationException("The loop has not started.");
 
@@ -58,19 +59,40 @@ internal sealed class ChildLoop(IReadOnlyList<string> command, LoopSite site) : 
     public IReadOnlyDictionary<string, double> Evaluate(ReadOnlyMemory<float> values, CancellationToken cancellationToken) =>
         Ask(new("evaluate"), values, default, cancellationToken).Numbers;
 
+    public async Task FinishAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken)
+    {
+        var limit = site.Rounds.Deadline > s_timeToFinish ? Shorter(site.Rounds.Deadline, s_longestAnswer) : s_timeToFinish;
+        var ending = Deadline.TryAsync(limit, site.Time, token => EndWithAsync(result, token), cancellationToken);
+        await Signal.AnyAsync(s_timeToFinish, site.Time, cancellationToken, ending);
+        if (!ending.IsCompleted && !cancellationToken.IsCancellationRequested && limit > s_timeToFinish)
+        {
+            site.Say($"the job has completed, and waits up to {Durations.Text(limit)} for the trainer '{site.Trainer}' to end");
+        }
+
+        if (!await ending)
+        {
+            site.Say(
+                $"warning: the trainer '{site.Trainer}' is killed{(_isFinished ? "" : " without the job's result")}, "
+                    + $"because it has not ended {Durations.Text(limit)} after the job; let it end sooner, or raise rounds.deadline"
+            );
+        }
+
+        await KillAsync();
+    }
+
     public async ValueTask DisposeAsync()
     {
+        if (!_isFinished && _child is not null && _model is not null)
+        {
+            site.LogEarlyEnd();
+        }
+
         if (!await Deadline.TryAsync(s_timeToFinish, site.Time, EndAsync, CancellationToken.None))
         {
             site.Log($"the trainer '{site.Trainer}' is killed, because it has not ended {s_timeToFinish.TotalSeconds} s after its worker");
         }
 
-        await _ending.CancelAsync();
-        using (await _turn.EnterAsync(CancellationToken.None))
-        {
-            await StopAsync();
-        }
-
+        await KillAsync();
         _ending.Dispose();
     }
 
@@ -168,6 +190,25 @@ internal sealed class ChildLoop(IReadOnlyList<string> command, LoopSite site) : 
         }
 
         site.Say($"warning: the trainer '{site.Trainer}' {failure.Message}; it is started again");
+    }
+
+    // Each version of the module knows "load", so a script with an older copy gets the result too.
+    private async Task EndWithAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken)
+    {
+        if (!result.IsEmpty)
+        {
+            await AskAsync("load", (pipe, token) => pipe.AskAsync(new("load"), Model.Layout, result, default, token), cancellationToken);
+        }
+
+        _isFinished = true;
+        await EndAsync(cancellationToken);
+    }
+
+    private async Task KillAsync()
+    {
+        await _ending.CancelAsync();
+        using var turn = await _turn.EnterAsync(CancellationToken.None);
+        await StopAsync();
     }
 
     private async Task EndAsync(CancellationToken cancellationToken)

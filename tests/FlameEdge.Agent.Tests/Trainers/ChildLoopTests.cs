@@ -157,6 +157,44 @@ public sealed class ChildLoopTests : IDisposable
     }
 
     [Fact]
+    public async Task After_a_completed_job_a_script_has_the_result_and_is_killed_only_at_the_deadline()
+    {
+        await using var loop = await StartAsync($"{Rounds()}\nprint('holds', w['w'][1]); time.sleep(600)");
+        var ending = loop.FinishAsync(new float[] { 3, 4 }, Token);
+        await Eventually.HoldsAsync(() => _played.Logged.Contains("holds 4.0"));
+
+        await ExpireAsync(TimeSpan.FromSeconds(5));
+        await Eventually.HoldsAsync(() => !_played.Said.IsEmpty);
+        Assert.Contains("waits up to 11s", Assert.Single(_played.Said), StringComparison.Ordinal);
+        _played.Clock.Advance(PlayedSite.Deadline);
+
+        await ending;
+        Assert.Contains("is killed, because it has not ended 11s after the job", _played.Said.Last(), StringComparison.Ordinal);
+        await NoProcessIsLeftAsync(count: 2);
+    }
+
+    [Fact]
+    public async Task A_client_in_the_form_of_Flower_gets_the_result_without_naming_its_network()
+    {
+        new ArrayWeights(new Dictionary<string, float[]> { ["0000"] = [0] }).Save(_folder["numbered"]);
+        using var model = OwnModel.Open(new() { Kind = "own", Path = _folder["numbered"] });
+        await using var loop = Loop(
+            """
+            class Client:
+                def get_parameters(self, config): return [w['frozen']]
+                def evaluate(self, parameters, config): print('holds', parameters[0][0]); return 0, 1, {}
+            flameedge.flower(Client(), 1)
+            """
+        );
+        await loop.LoadAsync(model, Token);
+
+        await loop.FinishAsync(new float[] { 4 }, Token);
+
+        Assert.Contains("holds 4.0", _played.Logged);
+        Assert.Empty(_played.Said);
+    }
+
+    [Fact]
     public async Task A_program_that_does_not_exist_is_named_only_on_the_gateway()
     {
         await using var loop = new ChildLoop([_folder["no-python"]], _played.Site);

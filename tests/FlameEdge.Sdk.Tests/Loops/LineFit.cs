@@ -9,6 +9,15 @@ internal sealed class LineFit : IDisposable
     public const int Rounds = 3;
     public const double Rate = 0.25;
     public const string Flat = "{ roles: [{ name: t, isDataConsumer: true }, { name: top }], channels: [{ name: up, pair: [t, top] }] }";
+    public const string Groups = "{ name: t, isDataConsumer: true, datasets: { north: [a, b], south: [c] } }";
+    public const string Tree =
+        $"{{ roles: [{Groups}, {{ name: hall }}, {{ name: top }}], channels: ["
+        + "{ name: up, pair: [t, hall], groupBy: [north, south] }, { name: halls, pair: [hall, top] }] }";
+    public const string Hybrid =
+        $"{{ roles: [{Groups}, {{ name: top }}], channels: ["
+        + "{ name: ring, pair: [t, t], groupBy: [north, south] }, { name: up, pair: [t, top] }] }";
+    public const string Ring = "{ roles: [{ name: t, isDataConsumer: true }], channels: [{ name: ring, pair: [t, t] }] }";
+
     public static readonly Dictionary<string, int> Rows = new()
     {
         ["a"] = 10,

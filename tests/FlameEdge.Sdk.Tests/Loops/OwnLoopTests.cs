@@ -8,15 +8,6 @@ namespace FlameEdge.Sdk.Tests.Loops;
 /// <summary>Whole jobs with a loop in C#, compared with FedAvg in a few lines.</summary>
 public class OwnLoopTests
 {
-    private const string Groups = "{ name: t, isDataConsumer: true, datasets: { north: [a, b], south: [c] } }";
-    private const string Tree =
-        $"{{ roles: [{Groups}, {{ name: hall }}, {{ name: top }}], channels: ["
-        + "{ name: up, pair: [t, hall], groupBy: [north, south] }, { name: halls, pair: [hall, top] }] }";
-    private const string Hybrid =
-        $"{{ roles: [{Groups}, {{ name: top }}], channels: ["
-        + "{ name: ring, pair: [t, t], groupBy: [north, south] }, { name: up, pair: [t, top] }] }";
-    private const string Ring = "{ roles: [{ name: t, isDataConsumer: true }], channels: [{ name: ring, pair: [t, t] }] }";
-
     [Theory]
     [InlineData(Flat, 100)]
     [InlineData(Tree, 100)]
@@ -80,12 +71,12 @@ public class OwnLoopTests
         using var job = new LineFit();
         var numbers = Enumerable.Range(10, 17).ToDictionary(static number => $"m{number}", static number => (double)number);
         numbers["rows"] = 50;
-        numbers["loss"] = double.NaN;
+        numbers["dice"] = double.NaN;
 
         using var result = await job.RunAsync((site, weights) => Scoring(site, weights, () => numbers));
 
         Assert.Equal(16, result.Record.Rounds[^1].Metrics?.Count);
-        Assert.Equal(3, job.Log.Lines.Count(static line => line.Contains("leaves out 'm26', 'loss'", StringComparison.Ordinal)));
+        Assert.Equal(3, job.Log.Lines.Count(static line => line.Contains("leaves out 'm26', 'dice'", StringComparison.Ordinal)));
     }
 
     [Theory]

@@ -10,6 +10,7 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
     private OwnTrainer? _trainer;
     private LoopOffer? _offer;
     private IReadOnlyList<ParameterEntry> _entries = [];
+    private bool _isFinished;
 
     public LoopOffer Offer => _offer ?? throw new InvalidOperationException("The loop has not started.");
 
@@ -53,8 +54,24 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
         return numbers ?? [];
     }
 
+    public Task FinishAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken)
+    {
+        _isFinished = true;
+        if (!result.IsEmpty)
+        {
+            Guard("its weights", () => Write(result.Span), cancellationToken);
+        }
+
+        return Task.CompletedTask;
+    }
+
     public ValueTask DisposeAsync()
     {
+        if (!_isFinished && _entries.Count > 0)
+        {
+            site.LogEarlyEnd();
+        }
+
         try
         {
             _trainer?.Close?.Invoke();

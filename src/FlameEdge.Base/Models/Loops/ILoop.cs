@@ -24,6 +24,10 @@ internal interface ILoop : IAsyncDisposable
 
     /// <summary>Scores these values, and returns the numbers that the user's code gives.</summary>
     IReadOnlyDictionary<string, double> Evaluate(ReadOnlyMemory<float> values, CancellationToken cancellationToken);
+
+    /// <summary>Ends the loop of a completed job. A script gets a limited time for its work after the loop.</summary>
+    /// <param name="result">The values that the user's model gets first; empty if this worker lacks them.</param>
+    Task FinishAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken);
 }
 
 /// <summary>Creates a worker's loop, without starting it.</summary>

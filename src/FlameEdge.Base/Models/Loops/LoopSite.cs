@@ -34,6 +34,9 @@ internal sealed record LoopSite
     /// <summary>Reports a line to the job's operator. The line must not quote data.</summary>
     public required Action<string> Say { get; init; }
 
+    /// <summary>Logs that the loop ends although its worker has not seen the job complete.</summary>
+    public void LogEarlyEnd() => Log($"the trainer '{Trainer}' ends without the job's result, because its worker has stopped or failed");
+
     /// <summary>Creates the error for a fault of the user's code.</summary>
     /// <param name="what">What the trainer did. It is sent to other machines.</param>
     /// <param name="detail">What the user's code has printed or thrown. It stays on this machine.</param>

@@ -29,8 +29,8 @@ internal sealed class OwnModel : ITrainer, IModelExporter
 
     private readonly Dictionary<string, TensorEntry> _stored;
 
-    // Null while the values are those of the file.
-    private float[]? _values;
+    // Empty while the values are those of the file.
+    private ReadOnlyMemory<float> _values;
 
     private OwnModel(TensorFile file, ModelSpec model)
     {
@@ -94,20 +94,23 @@ internal sealed class OwnModel : ITrainer, IModelExporter
         }
     }
 
-    public void Initialize(ulong seed) => _values = null;
+    public void Initialize(ulong seed) => _values = default;
 
-    public void Load(ReadOnlySpan<float> parameters)
+    public void Load(ReadOnlySpan<float> parameters) => Share(parameters.ToArray());
+
+    /// <summary>Takes values without a copy, so the caller must not change them afterwards.</summary>
+    public void Share(ReadOnlyMemory<float> parameters)
     {
-        Layout.RequireLength(parameters);
-        parameters.CopyTo(_values ??= new float[Layout.Length]);
+        Layout.RequireLength(parameters.Span);
+        _values = parameters;
     }
 
     public void Save(Span<float> parameters)
     {
         Layout.RequireLength(parameters);
-        if (_values is not null)
+        if (!_values.IsEmpty)
         {
-            _values.CopyTo(parameters);
+            _values.Span.CopyTo(parameters);
             return;
         }
 
@@ -127,7 +130,7 @@ internal sealed class OwnModel : ITrainer, IModelExporter
     public void Export(string path)
     {
         using var target = System.IO.File.Create(path);
-        Write(target, _values);
+        Write(target, _values.Span);
     }
 
     /// <summary>Writes all tensors of the file, each in the file's type.</summary>

@@ -16,7 +16,7 @@ public sealed class OwnTrainer(IWeights weights, long rows)
     /// <summary>Scores the weights: <c>rows</c>, and any other numbers, which are averaged by rows. Null for no score.</summary>
     public Func<Dictionary<string, double>>? Evaluate { get; init; }
 
-    /// <summary>Called once when the worker ends, to release what the loop holds.</summary>
+    /// <summary>Called once when the worker ends. After a completed job the weights hold its result, so save them here.</summary>
     public Action? Close { get; init; }
 
     internal IWeights Weights { get; } = weights;

@@ -30,9 +30,13 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
 
     private IEnumerable<WorkerRecord> Tops => record.Workers.Where(Reading.IsTop);
 
-    private bool IsPersonalModelOpen =>
-        Reading.Job?.Personal is not null
-        && record.Workers.Exists(static worker => worker is { Phase: WorkPhase.Running, MissingWhy: null });
+    private WorkerRecord? Running => record.Workers.Find(static worker => worker is { Phase: WorkPhase.Running, MissingWhy: null });
+
+    private bool IsPersonalModelOpen => Reading.Job?.Personal is not null && Running is not null;
+
+    // After the aggregator's end, the result may need one deadline to reach an own loop, and its script has another one to save it.
+    private TimeSpan? LoopGrace =>
+        Reading.Job is { Model.IsOwn: true } job && Running is not null ? (2 * job.Rounds.Deadline) + s_ringGrace : null;
 
     // An aggregator knows only the workers that are placed on an agent.
     private bool HasNoPlacedLearner =>
@@ -163,6 +167,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         var ends = results.All.Select(one => reports.EndOf(one.Tops)?.State).ToList();
         var grace =
             IsPersonalModelOpen ? s_personalGrace
+            : LoopGrace is { } ofLoops ? ofLoops
             : Tops.Any(static top => top is { Phase: not WorkPhase.Done, MissingWhy: null }) ? s_ringGrace
             : ends.Count == 0 || ends.Contains(null) ? s_reportGrace
             : TimeSpan.Zero;
@@ -180,7 +185,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
             var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet) ?? ModelFileJobs.DoubtOfStart(record.Start, Tops, fleet);
-            string?[] parts = [outcome, older, .. results.LeftGroups(), .. RunNotes.Doubts(record), .. Doubts()];
+            var late = LoopGrace is null ? null : $"{Running?.Id} had not ended {grace:g} after the job, so a loop may lack the result";
+            string?[] parts = [outcome, older, late, .. results.LeftGroups(), .. RunNotes.Doubts(record), .. Doubts()];
             var reason = string.Join("; ", parts.OfType<string>());
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }

@@ -362,7 +362,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         catch (Exception exception) when (exception is not (StateException or ChannelException { IsTemporary: true }))
         {
             LogFailed(Id.Value, LocalTextOf(exception));
-            await EndAsync(WorkPhase.Failed, ReasonOf(exception));
+            await EndAsync(WorkPhase.Failed, ReasonOf(exception), watch.KeepsFailedModel);
         }
     }
 
@@ -513,11 +513,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             ? ended
             : null;
 
-    private async Task EndAsync(WorkPhase phase, string? reason)
+    private async Task EndAsync(WorkPhase phase, string? reason, bool keepsModel = false)
     {
         var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), _report.Round)
         {
-            HasModel = phase == WorkPhase.Done && _handover is not null,
+            HasModel = (phase == WorkPhase.Done || keepsModel) && _handover is not null,
         };
         await _state.CommitAsync(
             [

@@ -66,6 +66,9 @@ internal sealed partial class RunWatch : IJobObserver, ISiteResults, IAsyncDispo
     /// <summary>The place and the score of a site's model, for the worker's last report; null for other workers.</summary>
     public string? Outcome { get; private set; }
 
+    /// <summary>True if own loops gave no finite loss. Only their scoring may be wrong, so the controller gets the weights.</summary>
+    public bool KeepsFailedModel { get; private set; }
+
     public void Say(WorkerId speaker, string line)
     {
         // The worker's log handles lines.
@@ -87,10 +90,7 @@ internal sealed partial class RunWatch : IJobObserver, ISiteResults, IAsyncDispo
         return place;
     }
 
-    public void JobEnded(WorkerId speaker, JobEnd end)
-    {
-        // The runner's task completes when the job ends, so nothing is needed here.
-    }
+    public void JobEnded(WorkerId speaker, JobEnd end) => KeepsFailedModel = end.Rounds is [.., { NonFiniteRows: > 0 }];
 
     /// <summary>Delivers the last checkpoint of a stopped run. The time is short, because the caller waits for the stop.</summary>
     public async Task StopAsync(TimeProvider time)
