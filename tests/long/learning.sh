@@ -305,9 +305,10 @@ cameras() {
   "$python" -B tests/python/cameras.py "$root/${tool_dll%.dll}" "$program" "$work" "$shared" $parts
 }
 
-# ./test long own-loops [--program AGENT] [--parts 'plain libraries fleet large predictor']
+# ./test long own-loops [--program AGENT] [--parts 'plain libraries monitor fleet large predictor']
 # Uses the native agent AGENT, or publishes one. Needs mosquitto, and the PyTorch that ./test setup release installs.
 # Fails unless each library gives the weights of plain FedAvg, and a job on a secured fleet survives kills and leaves no process.
+# With one site, a script must learn what its plain loop learns. The manual's commands must bring the sample's export to a monitor.
 # A model of 100 MB may take three times a plain pipe to the script and back. The script's agent may grow by five times the model.
 # The controller may need 400 MB for that model, and 500 MB to build a predictor of 40 MB.
 own_loops() {

@@ -1,12 +1,13 @@
-"""own_loops.py TOOL AGENT FOLDER [PART…] is the long check `own-loops`. It needs PyTorch, Keras, scikit-learn and safetensors.
+"""own_loops.py TOOL AGENT FOLDER [PART…] is the long check `own-loops`. It needs the Python of ./test setup release.
 
-Its parts are plain, libraries, fleet, large and predictor. FOLDER is an empty folder for their files.
+Its parts are plain, libraries, monitor, fleet, large and predictor. FOLDER is an empty folder for their files.
 """
 
 import contextlib
 import hashlib
 import json
 import os
+import re
 import shutil
 import signal
 import socket
@@ -106,13 +107,39 @@ def fedavg(task: loops.Task, start: Path, rounds: int) -> dict[str, Any]:
     return {name: values.numpy() for name, values in tensors.items() if values.is_floating_point()}
 
 
+def free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        return int(probe.getsockname()[1])
+
+
+def monitor() -> None:
+    """Runs the manual's commands: the sample's export scores as its loop did, and a monitor classifies messages with it."""
+    page = (HERE.parents[1] / "docs" / "own-loop.md").read_text()
+    section = page.split("\n## From the loop to a monitor\n")[1].split("\n## ")[0]
+    commands = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).replace("1883", str(free_port()))
+    Path("samples").symlink_to(SAMPLE.parent)
+    path = os.pathsep.join([*(str(Path(program).parent) for program in (AGENT, TOOL, sys.executable)), os.environ["PATH"]])
+    with open("said.log", "w") as log:
+        shell = subprocess.Popen(["bash", "-ec", commands], env={**os.environ, "PATH": path}, stdout=log, stderr=log, process_group=0)
+        try:
+            shell.wait(900)
+        finally:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(shell.pid, signal.SIGKILL)
+    said = Path("said.log").read_text()
+    assert shell.returncode == 0, said
+    scores = re.findall(r"pumps: completed.*?accuracy (\d\.\d+)", said)
+    (new,) = re.findall(r"accuracy (\S+) on 60 rows", said)
+    print(f"monitor: accuracy of the loop, of its export and on the fleet {', '.join(scores)}; on new rows {new}")
+    assert len(scores) == 3 and len(set(scores)) == 1 and float(new) > 0.9, said
+    assert re.search(r"pump-1.*blocked", said.split("pumps: completed")[-1]), said
+
+
 class Fleet:
     """Three agents and a controller at a mosquitto with certificates and access rights."""
 
     def __init__(self, trainers: dict[str, Path]) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as probe:
-            port = probe.getsockname()[1]
-        tool("fleet", "init", "--agents", ",".join(SITES), "--broker", f"mqtts://localhost:{port}")
+        tool("fleet", "init", "--agents", ",".join(SITES), "--broker", f"mqtts://localhost:{free_port()}")
         self.folder = Path("fleet").resolve()
         self.running: dict[str, subprocess.Popen[bytes]] = {}
         for site in SITES:
@@ -249,7 +276,7 @@ def predictor() -> None:
 
 
 def main() -> None:
-    parts = {"plain": plain, "libraries": libraries, "fleet": fleet, "large": large, "predictor": predictor}
+    parts = {"plain": plain, "libraries": libraries, "monitor": monitor, "fleet": fleet, "large": large, "predictor": predictor}
     for name in sys.argv[4:] or parts:
         folder = Path(sys.argv[3], name)
         shutil.rmtree(folder, ignore_errors=True)
