@@ -49,6 +49,27 @@ public class ComputedSizeTests
     }
 
     [Fact]
+    public void The_batch_size_is_followed_through_merged_axes_but_not_through_a_slice()
+    {
+        List<string> names = [];
+        var model = Network(
+            (_, x) =>
+            {
+                var merged = x.Reshape(-1, 1);
+                var rows = merged.Reshape(-1, 3);
+                var sum = x + rows;
+                var first = rows.Slice(0, 0, 1);
+                names.AddRange(x.Name, rows.Name, sum.Name, merged.Name, first.Name);
+                return sum + first;
+            }
+        );
+
+        var sizes = new ForwardGraph(model, "model").Types.OpenSizes;
+
+        Assert.Equal([true, true, true, false, false], names.Select(name => sizes.AreEqual(names[0], name)));
+    }
+
+    [Fact]
     public void Sizes_that_pass_through_floats_are_settled()
     {
         var model = Network(

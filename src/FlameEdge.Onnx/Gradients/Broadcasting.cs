@@ -8,11 +8,15 @@ namespace FlameEdge.Onnx.Gradients;
 internal static class Broadcasting
 {
     /// <summary>Sums <paramref name="gradient"/>, which has the output's shape, down to the shape of <paramref name="target"/>.</summary>
-    public static Value Undo(Value gradient, TensorInfo? output, Value target, TensorInfo? targetType)
+    /// <param name="isOpenSizeEqual">True if the target's only open size is known to be that of the output.</param>
+    public static Value Undo(Value gradient, TensorInfo? output, Value target, TensorInfo? targetType, bool isOpenSizeEqual)
     {
         if (output is null || targetType is null || RepeatedAxes(output, targetType) is not { } axes)
         {
-            return UndoAtRunTime(gradient, target);
+            // This Reshape copies nothing. Without it the runtime would fuse the nodes around it, which changes the bits of saved jobs.
+            return isOpenSizeEqual && output?.Dimensions.SequenceEqual(targetType?.Dimensions ?? []) == true
+                ? gradient.Reshape(target.Shape())
+                : UndoAtRunTime(gradient, target);
         }
 
         var leading = output.Dimensions.Count - targetType.Dimensions.Count;

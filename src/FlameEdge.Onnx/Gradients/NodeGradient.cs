@@ -70,8 +70,15 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
             index,
             own?.Dimensions.Count > whole?.Dimensions.Count
                 ? throw Refusal($"its input {index} has more axes than its output")
-                : Broadcasting.Undo(gradient, whole, Input(index), own)
+                : Unbroadcast(index, gradient, whole)
         );
+    }
+
+    /// <summary>Sums a gradient down to an input's shape. Each size of <paramref name="whole"/> is the output's or that input's.</summary>
+    public Value Unbroadcast(int index, Value gradient, TensorInfo? whole)
+    {
+        var isOpenSizeEqual = differentiation.Types.OpenSizes.AreEqual(node.Input[index], node.Output[0]);
+        return Broadcasting.Undo(gradient, whole, Input(index), TypeOf(Input(index)), isOpenSizeEqual);
     }
 
     /// <summary>Reshapes a gradient to the input's shape, and adds it to the input's gradient.</summary>

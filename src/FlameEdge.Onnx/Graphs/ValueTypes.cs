@@ -36,6 +36,9 @@ internal sealed class ValueTypes
             .ToFrozenDictionary(StringComparer.Ordinal);
     }
 
+    /// <summary>The open sizes that follow from the batch size.</summary>
+    public BatchMultiples OpenSizes => field ??= new(_forward.Graph, this);
+
     /// <summary>The type and shape of <paramref name="value"/>, or null if its rank is unknown.</summary>
     public TensorInfo? Of(string value)
     {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace FlameEdge.Onnx.Kernels;
@@ -24,7 +25,7 @@ internal static class Lanes
         var i = 0;
         for (; i <= values.Length - Count; i += Count)
         {
-            lanes += Vector256.Create(values[i..]);
+            lanes += At(values, i);
         }
 
         var sum = Total(lanes);
@@ -40,11 +41,12 @@ internal static class Lanes
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(right.Length, left.Length, nameof(right));
         var lanes = Vector256<float>.Zero;
         var i = 0;
         for (; i <= left.Length - Count; i += Count)
         {
-            lanes += Vector256.Create(left[i..]) * Vector256.Create(right[i..]);
+            lanes += At(left, i) * At(right, i);
         }
 
         var sum = Total(lanes);
@@ -55,4 +57,9 @@ internal static class Lanes
 
         return sum;
     }
+
+    // The loops have checked the range. Checking it again takes longer than the sum.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<float> At(ReadOnlySpan<float> values, int start) =>
+        Vector256.LoadUnsafe(ref MemoryMarshal.GetReference(values), (nuint)start);
 }

@@ -55,7 +55,7 @@ internal static class LinearRules
         }
         else if (node.Wants(0))
         {
-            node.Give(0, Broadcasting.Undo(dY.MatMul(Swapped(b, right.Dimensions.Count)), Stacked(left, node), a, left));
+            node.Give(0, node.Unbroadcast(0, dY.MatMul(Swapped(b, right.Dimensions.Count)), Stacked(left, node)));
         }
 
         if (!node.Wants(1))
@@ -73,7 +73,7 @@ internal static class LinearRules
         }
 
         var stack = node.Graph.Op("MatMul", Swapped(a, left.Dimensions.Count), dY);
-        node.Give(1, Broadcasting.Undo(stack, Stacked(right, node), b, right));
+        node.Give(1, node.Unbroadcast(1, stack, Stacked(right, node)));
     }
 
     // A vector counts as one row on the left, and as one column on the right. The output lacks that axis.
