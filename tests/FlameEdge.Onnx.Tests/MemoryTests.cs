@@ -54,6 +54,22 @@ public class MemoryTests
         }
     }
 
+    [Fact]
+    public void A_large_model_repeats_its_round_after_it_has_freed_its_working_memory()
+    {
+        var data = TestModels.Clusters(6, 3, seed: 1, shape: 2100);
+        using var trainer = Trainers.Open(TestModels.Mlp("relu", 2100), data, new TrainingSpec { BatchSize = 3, LearningRate = 1e-5 });
+
+        Assert.Equal(Losses(), Losses());
+
+        (double, double) Losses()
+        {
+            var token = TestContext.Current.CancellationToken;
+            trainer.Initialize(1);
+            return (trainer.Train(data, 1, token).Loss, trainer.Evaluate(data, token).Loss);
+        }
+    }
+
     private static long Resident()
     {
         GC.Collect();

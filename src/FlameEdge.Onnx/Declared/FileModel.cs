@@ -63,6 +63,8 @@ internal static class FileModel
         StateOutputs(graph);
         if (graph.Model.CalculateSize() > LargeBytes)
         {
+            SharedWeights.Share(graph.Graph);
+
             // Reading has left copies of the file, whose memory the larger buffers of training cannot use.
             HeapRoom.GiveBack();
         }

@@ -65,6 +65,6 @@ internal sealed class Scorer : IDisposable
         );
         _session.BindInput(_model.Input, samples);
         _session.BindOutput(_model.Logits, logits);
-        _session.Run();
+        _session.Run(isLast: row + count == data.Count);
     }
 }

@@ -19,7 +19,7 @@ public static class PredictorModel
     /// <param name="origin">The job and run that produced the model.</param>
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
     public static byte[] Of(ReadOnlySpan<byte> network, DataDescription description, LossKind loss, ModelOrigin origin) =>
-        Of(ModelProto.Parser.ParseFrom(network), description, loss, origin);
+        Predicting(ModelProto.Parser.ParseFrom(network), description, loss, origin).ToByteArray();
 
     /// <summary>Builds the same file from a trainer's network with these values, and copies them only twice.</summary>
     internal static byte[] Of(
@@ -28,14 +28,15 @@ public static class PredictorModel
         DataDescription description,
         LossKind loss,
         ModelOrigin origin
-    ) => Of(SlicedCopies.Join(trainer.Exported(values)), description, loss, origin);
+    ) => Predicting(SlicedCopies.Join(trainer.Exported(values)), description, loss, origin).ToByteArray();
 
-    private static byte[] Of(ModelProto network, DataDescription description, LossKind loss, ModelOrigin origin)
+    /// <summary>Builds <c>predictor.onnx</c> without a copy of the weights. It changes the network.</summary>
+    internal static ModelProto Predicting(ModelProto network, DataDescription description, LossKind loss, ModelOrigin origin)
     {
         var (whole, input) = TextureGraph.Before(network, description);
         var predictor = PredictorGraph.Of(whole, input, loss, origin.Limit);
         ModelMetadata.Write(predictor, input, origin, ModelMetadata.Measured);
-        return predictor.ToByteArray();
+        return predictor;
     }
 
     /// <summary>Builds a <c>predictor.onnx</c> that answers as <see cref="Site.Predict"/> does now, with all borrowed help.</summary>
@@ -53,11 +54,15 @@ public static class PredictorModel
             );
 
     /// <summary>Builds <c>model.onnx</c>, which is the bare network with metadata that describe the rows it expects.</summary>
-    public static byte[] Describe(ReadOnlySpan<byte> network, DataDescription description, ModelOrigin origin)
+    public static byte[] Describe(ReadOnlySpan<byte> network, DataDescription description, ModelOrigin origin) =>
+        Described(ModelProto.Parser.ParseFrom(network), description, origin).ToByteArray();
+
+    /// <summary>Builds <c>model.onnx</c> without a copy of the weights. It changes the network.</summary>
+    internal static ModelProto Described(ModelProto network, DataDescription description, ModelOrigin origin)
     {
-        var (described, input) = TextureGraph.Before(ModelProto.Parser.ParseFrom(network), description);
+        var (described, input) = TextureGraph.Before(network, description);
         SpareOutputs.Show(described.Graph);
         ModelMetadata.Write(described, input, origin, ModelMetadata.Prepared);
-        return described.ToByteArray();
+        return described;
     }
 }

@@ -37,7 +37,7 @@ internal sealed class LocalTraining : IDisposable
         {
             cancellationToken.ThrowIfCancellationRequested();
             feed.Next();
-            loss += _session.Step();
+            loss += _session.Step(isLast: step == stepCount - 1);
         }
 
         return new TrainingResult(data.Count, stepCount, stepCount == 0 ? 0 : loss / stepCount);

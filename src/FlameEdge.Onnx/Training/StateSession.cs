@@ -8,10 +8,14 @@ namespace FlameEdge.Onnx.Training;
 /// <summary>A session that reads a trainer's current parameters in place, from either of the two sets. Not thread-safe.</summary>
 internal sealed class StateSession : IDisposable
 {
+    // 16 MB. A smaller model has short rounds, in which allocating the memory again would cost too much time.
+    private const int ManyParameters = 4 << 20;
+
     private readonly InferenceSession _session;
     private readonly StateBuffers _state;
     private readonly Dictionary<string, TypeProto.Types.Tensor> _inputs;
     private readonly RunOptions _options = new();
+    private readonly RunOptions _lastOptions = new();
     private readonly OrtIoBinding[] _bindings;
     private readonly bool[] _hasParameters = [false, false];
 
@@ -23,6 +27,10 @@ internal sealed class StateSession : IDisposable
         _session = Sessions.OpenBuilt(model, name, threads);
         _inputs = model.Graph.Input.ToDictionary(static input => input.Name, static input => input.Type.TensorType, StringComparer.Ordinal);
         _bindings = [_session.CreateIoBinding(), _session.CreateIoBinding()];
+        if (state.Layout.Length > ManyParameters)
+        {
+            _lastOptions.AddRunConfigEntry("memory.enable_memory_arena_shrinkage", "cpu:0");
+        }
     }
 
     /// <summary>The input and output bindings of a run that reads set <paramref name="side"/>.</summary>
@@ -45,7 +53,8 @@ internal sealed class StateSession : IDisposable
     }
 
     /// <summary>Runs the model with the current parameters.</summary>
-    public void Run()
+    /// <param name="isLast">True if a pause follows. A large model then frees the memory of the values between its layers.</param>
+    public void Run(bool isLast = false)
     {
         var side = _state.Current;
         if (!_hasParameters[side])
@@ -58,7 +67,7 @@ internal sealed class StateSession : IDisposable
             _hasParameters[side] = true;
         }
 
-        _session.RunWithBinding(_options, _bindings[side]);
+        _session.RunWithBinding(isLast ? _lastOptions : _options, _bindings[side]);
     }
 
     /// <inheritdoc/>
@@ -70,6 +79,7 @@ internal sealed class StateSession : IDisposable
         }
 
         _options.Dispose();
+        _lastOptions.Dispose();
         _session.Dispose();
     }
 

@@ -56,7 +56,8 @@ internal sealed class StepSession : IDisposable
     public void Seed(ulong seed) => SeededDraw.Save(new PortableRandom(seed, 1), _generator);
 
     /// <summary>Makes one step and returns the loss before it.</summary>
-    public float Step()
+    /// <param name="isLast">True for the last step of a round.</param>
+    public float Step(bool isLast = false)
     {
         if (!_hasState)
         {
@@ -64,7 +65,7 @@ internal sealed class StepSession : IDisposable
         }
 
         _optimizer.Write(_state.StepCount + 1, _state.RateFactor, _scalars);
-        _session.Run();
+        _session.Run(isLast);
         _state.Advance();
         return _loss[0];
     }

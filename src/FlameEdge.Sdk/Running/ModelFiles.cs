@@ -25,6 +25,10 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
     /// <summary>The limit of an autoencoder, from the scores of its last round; null for other models.</summary>
     public static double? LimitOf(IReadOnlyList<RoundResult> rounds) => rounds is [.., { Numbers: [var score] }] ? score.Limit : null;
 
+    /// <summary>The warnings about a predictor, one line each.</summary>
+    public static IReadOnlyList<string> WarningsOf(DataDescription description, ModelOrigin origin) =>
+        [.. InputPrecision.Warnings(description), .. description.PredictsInput && origin.Limit is null ? [NoLimit] : Array.Empty<string>()];
+
     /// <summary>Builds the files of a job that has only scored a file. A given <c>predictor.onnx</c> stays as it is.</summary>
     public static ModelFiles Of(JobSpec job, DataDescription? description, ScoredFile file, ModelOrigin origin)
     {
@@ -60,10 +64,7 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
                 : new(
                     PredictorModel.Describe(forward, description, origin),
                     PredictorModel.Of(forward, description, job.Training.Loss, origin),
-                    [
-                        .. InputPrecision.Warnings(description),
-                        .. description.PredictsInput && origin.Limit is null ? [NoLimit] : Array.Empty<string>(),
-                    ]
+                    WarningsOf(description, origin)
                 );
         }
         catch (Exception error) when (error is ModelMismatchException or PayloadException)

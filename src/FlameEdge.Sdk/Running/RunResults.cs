@@ -7,6 +7,7 @@ using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Onnx;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters;
@@ -207,6 +208,19 @@ internal sealed class RunResults(
 
         var encoded = ModelWriter.Encode(UpdateCodec.Plain, model);
         Write($"{name}.parameters", encoded, files);
+        if (
+            exporter is OnnxTrainer trainer
+            && description is not null
+            && ModelWriters.Of(trainer, description, plan.Job.Training.Loss, origin) is { } writers
+        )
+        {
+            PendingFile.Write(Path.Combine(folder, $"{name}.onnx"), writers.Network);
+            PendingFile.Write(Path.Combine(folder, $"{predictor}.onnx"), writers.Predictor);
+            files.AddRange($"{name}.onnx", $"{predictor}.onnx");
+            Notes = [.. Notes, .. ModelFiles.WarningsOf(description, origin).Except(Notes)];
+            return;
+        }
+
         var network = exporter is null or ScoredFile ? null : Exported($"{name}{exporter.Extension}", exporter.Export);
         if (network is not null && exporter!.Extension != ".onnx") // The exporter made the network, so it is not null.
         {
