@@ -123,10 +123,11 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     )
     {
         var tree = settings.TreeOf(job);
-        var learnsPresent = GivenSettings.EntryOf(tree)?["ahead"] is null && !settings.OnlyScores(job.Paths);
+        var isForecast = GivenSettings.EntryOf(tree)?["ahead"] is not null;
+        var learnsPresent = !isForecast && !settings.OnlyScores(job.Paths);
         var held = new HeldFiles(labels, isAllowed: !settings.ChoosesScoredRows && (learnsPresent || !job.PredictsNumbers));
         var scoresLastRows = learnsPresent && !held.KeepsRange && tree["evaluation"] is null;
-        FileDoubt[] doubts = [.. labels.Doubts, .. scoresLastRows ? labels.MachineDoubts : []];
+        FileDoubt[] doubts = [.. isForecast ? [] : labels.Doubts, .. scoresLastRows ? labels.MachineDoubts : []];
         var stopping = job with { EarlyStop = EarlyStopOf(job.Model) };
         var stops = $"{EarlyStopKey.Name}:";
         var holds = $"evaluation: {HeldFiles.Dataset}";

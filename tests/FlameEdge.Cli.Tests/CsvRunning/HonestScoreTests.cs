@@ -43,6 +43,18 @@ public sealed class HonestScoreTests : IDisposable
         Assert.True(Result.Rounds[^1] is { Round: 8, EvaluationRows: 48, BestRound: null });
     }
 
+    [Fact]
+    public async Task A_copy_of_the_present_value_gives_no_forecast_away()
+    {
+        var file = _files.Table("a.csv", "time,celsius,kelvin", row =>
+            $"{DateTime.UnixEpoch.AddHours(row):s},{row % 7}.5,{(row % 7) + 273}.65"
+        );
+
+        var run = await _files.LearnAsync(file, "--label", "celsius", "--ahead", "1h");
+
+        Assert.DoesNotContain("label away", run.Output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("fault", "failed")]
     [InlineData("celsius", "kelvin")]
