@@ -7,7 +7,7 @@ namespace FlameEdge.Models;
 /// <param name="measured">The rows' values, with their labels.</param>
 public sealed class NumberCounter(MeasuredLabels measured)
 {
-    private readonly Sums[] _labels = [.. measured.Labels.Select(static _ => new Sums())];
+    private readonly Sums[] _labels = [.. measured.Labels.Select(static label => new Sums(label.ForScores()))];
     private bool _isFinite = true;
 
     /// <summary>Counts one row.</summary>
@@ -21,13 +21,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _isFinite = double.IsFinite(predicted[at]);
             if (_isFinite)
             {
-                _labels[at]
-                    .Add(
-                        measured.Labels[at],
-                        measured.Values.Span[place],
-                        predicted[at],
-                        measured.Last.IsEmpty ? null : measured.Last.Span[place]
-                    );
+                _labels[at].Add(measured.Values.Span[place], predicted[at], measured.Last.IsEmpty ? null : measured.Last.Span[place]);
             }
         }
     }
@@ -38,7 +32,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
     /// <summary>The sums behind the errors.</summary>
     internal IReadOnlyList<NumberSums> ToSums() => _isFinite ? [.. _labels.Select(label => label.ToSums(!measured.Last.IsEmpty))] : [];
 
-    private sealed class Sums
+    private sealed class Sums(NumberLabel label)
     {
         private readonly MomentsCounter _errors = new(),
             _fromMean = new(),
@@ -46,7 +40,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _measured = new();
         private readonly ClassCounter _bins = new(NumberBins.Count);
 
-        public void Add(NumberLabel label, double value, double predicted, double? last)
+        public void Add(double value, double predicted, double? last)
         {
             if (label.IsClass)
             {

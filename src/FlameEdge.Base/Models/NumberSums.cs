@@ -81,7 +81,7 @@ internal sealed record NumberSums(
         return score with
         {
             R2 = Measured.ExplainedBut(Errors),
-            Matrix = Matrix?.Named(NumberBins.NamesOf(label)),
+            Matrix = Matrix?.Named(NumberBins.NamesOf(label.ForScores())),
         };
     }
 

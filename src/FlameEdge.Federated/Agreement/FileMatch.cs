@@ -169,7 +169,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         // A predictor answers in the label's own unit.
         if (file.IsPredictor)
         {
-            return label with { Mean = 0, Deviation = 1 };
+            return label.InOwnUnit();
         }
 
         var isGiven = reports.Any(report => report.Measured?.ElementAtOrDefault(index)?.Mean is not null);
@@ -179,6 +179,8 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
             {
                 Mean = Known.Measured?[index].Mean,
                 Deviation = Known.Measured?[index].Deviation,
+                RowMean = Known.Measured?[index].RowMean,
+                RowDeviation = Known.Measured?[index].RowDeviation,
             };
     }
 }

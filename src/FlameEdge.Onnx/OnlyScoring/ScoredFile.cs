@@ -62,12 +62,7 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
 
     /// <summary>The description for a predictor that answers as the file does.</summary>
     public DataDescription Describe(DataDescription rows) =>
-        _givesUnits && rows.Measured is { } labels
-            ? rows with
-            {
-                Measured = [.. labels.Select(static label => label with { Mean = 0, Deviation = 1 })],
-            }
-            : rows;
+        _givesUnits && rows.Measured is { } labels ? rows with { Measured = [.. labels.Select(static label => label.InOwnUnit())] } : rows;
 
     /// <summary>The network from prepared rows to logits, as a file's content.</summary>
     public byte[] Export() => _graph.Model.ToByteArray();

@@ -80,6 +80,18 @@ public sealed class OnlyScoringTests : WearFiles
         Assert.Equal(answers[7], predictor.PredictNumbers(new(1, [7.5f], []))[0], 1e-6);
     }
 
+    [Fact]
+    public async Task A_model_that_goes_on_from_a_predictor_is_compared_with_the_true_mean()
+    {
+        var table = Files.Table("power.csv", "amps,state", static row => $"{row % 23}.5,{500 + (row % 23)}.25");
+        string[] learn = [table, "--label", "state", "--predict", "number", "--set", "rounds.count=1"];
+        var (first, _) = await RunAsync("first", learn);
+        var (next, _) = await RunAsync("next", [.. learn, "--model", Files["first/predictor.onnx"]]);
+        var (scored, _) = await RunAsync("scored", Scoring(table, "next/predictor.onnx"));
+
+        Assert.All([next, scored], one => Assert.Equal(first.Rounds[^1].Numbers![0].Mean, one.Rounds[^1].Numbers![0].Mean));
+    }
+
     [Theory]
     [InlineData(2, 2, "has 2 outputs")]
     [InlineData(2, 4, "has 4 outputs")]

@@ -18,6 +18,12 @@ public sealed record DescribedLabel
     /// <summary>The change of the value that corresponds to a change of 1 in the model's output; never 0.</summary>
     public double? Deviation { get; init; }
 
+    /// <summary>The mean of the learned values, if the model's output has the label's own unit; otherwise null.</summary>
+    public double? RowMean { get; init; }
+
+    /// <summary>The deviation that belongs to <see cref="RowMean"/>.</summary>
+    public double? RowDeviation { get; init; }
+
     /// <inheritdoc cref="NumberLabel.IsClass"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsClass { get; init; }
@@ -30,9 +36,24 @@ public sealed record DescribedLabel
     [JsonIgnore]
     public NumberLabel Scaled =>
         Mean is { } mean && Deviation is { } deviation
-            ? new(Column, Unit, mean, deviation) { IsClass = IsClass }
+            ? new(Column, Unit, mean, deviation)
+            {
+                IsClass = IsClass,
+                RowMean = RowMean,
+                RowDeviation = RowDeviation,
+            }
             : throw new DatasetException(
                 $"the gateways have no common scale for '{Column}': give 'mean' and 'deviation' of the label, "
                     + $"such as label: {{ column: {Column}, mean: 20, deviation: 5 }}"
             );
+
+    /// <summary>The label for a model whose output needs no scale. Scores still compare with the mean.</summary>
+    internal DescribedLabel InOwnUnit() =>
+        this with
+        {
+            Mean = 0,
+            Deviation = 1,
+            RowMean = RowMean ?? Mean,
+            RowDeviation = RowDeviation ?? Deviation,
+        };
 }

@@ -211,6 +211,7 @@ internal static class DescriptionLimits
                 1,
                 $"label '{label.Column}'"
             );
+            Figures([label.RowMean ?? 0], [label.RowDeviation ?? 1], 1, $"label '{label.Column}'");
         }
 
         Require(ahead is null or (> 0 and <= LongestAhead), "its time ahead is not valid");

@@ -10,6 +10,15 @@ public sealed record NumberLabel(string Column, string? Unit, double Mean, doubl
     /// <summary>True in a job with <c>predict: classes</c>. The value is then 0 or 1, and the model gives its probability.</summary>
     public bool IsClass { get; init; }
 
+    /// <inheritdoc cref="Description.DescribedLabel.RowMean"/>
+    internal double? RowMean { get; init; }
+
+    /// <inheritdoc cref="Description.DescribedLabel.RowDeviation"/>
+    internal double? RowDeviation { get; init; }
+
+    /// <summary>The label with the scale of its values, which baselines and charts need.</summary>
+    internal NumberLabel ForScores() => this with { Mean = RowMean ?? Mean, Deviation = RowDeviation ?? Deviation };
+
     /// <summary>Converts a model output to the measured value in its own unit, or to the probability of a class.</summary>
     public double Of(float output) => IsClass ? 1 / (1 + Math.Exp(-output)) : Mean + (output * Deviation);
 
