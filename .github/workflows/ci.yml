@@ -32,3 +32,20 @@ jobs:
         with:
           name: test-logs
           path: artifacts/tests/*-*-*
+
+  first-commands:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: dotnet run --project src/FlameEdge.Cli -c Release -- run "samples/three-machines/press-*.csv" --label state
+      - run: >-
+          dotnet run --project src/FlameEdge.Cli -c Release --
+          model predict out/learn-state/predictor.onnx samples/three-machines/today.csv
