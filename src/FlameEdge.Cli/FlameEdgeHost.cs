@@ -13,6 +13,7 @@ using FlameEdge.Cli.Service;
 using FlameEdge.Cli.TableFiles;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Data;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
@@ -30,7 +31,7 @@ public static class FlameEdgeHost
     /// <param name="roles">Adds your own roles to the built-in ones.</param>
     /// <param name="engines">The training engines, the preferred one first; null for ONNX Runtime alone.</param>
     public static Task<int> RunAsync(string[] args, Action<RoleCatalog>? roles = null, IReadOnlyList<IEngine>? engines = null) =>
-        RunAsync(args, roles, engines, Console.Out, Console.Error, CancellationToken.None);
+        Utf8Console.RunAsync((output, error) => RunAsync(args, roles, engines, output, error, CancellationToken.None));
 
     /// <summary>
     /// Runs one command line with the given streams, and returns the exit code. Use it in tests and in programs that embed the tool.

@@ -1,10 +1,14 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.View;
 
 // `flame-edge view` closes the input to end this program.
-return await PageProgram.RunAsync(
-    args,
-    Console.WriteLine,
-    Console.Error,
-    Console.IsInputRedirected ? Console.OpenStandardInput() : null,
-    CancellationToken.None
+return await Utf8Console.RunAsync(
+    (output, error) =>
+        PageProgram.RunAsync(
+            args,
+            output.WriteLine,
+            error,
+            Console.IsInputRedirected ? Console.OpenStandardInput() : null,
+            CancellationToken.None
+        )
 );

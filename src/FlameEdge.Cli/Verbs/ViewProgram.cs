@@ -81,6 +81,8 @@ internal static class ViewProgram
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = Console.Out.Encoding,
+            StandardErrorEncoding = Console.Error.Encoding,
         };
         using var process = Process.Start(start)!; // Start returns null only with UseShellExecute.
         var copied = Task.WhenAll(

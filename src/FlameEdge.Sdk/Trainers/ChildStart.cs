@@ -57,6 +57,7 @@ internal static class ChildStart
             variables.TryGetValue("PYTHONPATH", out var paths) && !string.IsNullOrEmpty(paths)
                 ? $"{folder}{Path.PathSeparator}{paths}"
                 : folder;
+        variables["PYTHONIOENCODING"] = "utf-8:backslashreplace";
         variables["PYTHONUNBUFFERED"] = "1";
         variables.TryAdd("OMP_NUM_THREADS", site.Threads.ToString(CultureInfo.InvariantCulture));
     }

@@ -89,6 +89,7 @@ public class TrainerCommandTests
             "FLAMEEDGE_PIPE=/pipe",
             """FLAMEEDGE_SITE={"data":null,"settings":{"LD_PRELOAD":"x"}}""",
             "OMP_NUM_THREADS=7",
+            "PYTHONIOENCODING=utf-8:backslashreplace",
             $"PYTHONPATH=/module{Path.PathSeparator}/own",
             "PYTHONUNBUFFERED=1",
         ];

@@ -1,0 +1,46 @@
+using System.Text;
+
+namespace FlameEdge.Diagnostics;
+
+/// <summary>Makes a program write UTF-8 on Windows. There .NET uses the console's code page, also for a file or a pipe.</summary>
+internal static class Utf8Console
+{
+    /// <summary>Runs the program with standard output and standard error. Afterwards the console gets its code page back.</summary>
+    public static async Task<int> RunAsync(Func<TextWriter, TextWriter, Task<int>> program)
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            return await program(Console.Out, Console.Error);
+        }
+
+        var former = Console.OutputEncoding;
+        if (!TrySet(new UTF8Encoding()))
+        {
+            Console.SetOut(new StreamWriter(Console.OpenStandardOutput(), new UTF8Encoding()) { AutoFlush = true });
+            Console.SetError(new StreamWriter(Console.OpenStandardError(), new UTF8Encoding()) { AutoFlush = true });
+        }
+
+        try
+        {
+            return await program(Console.Out, Console.Error);
+        }
+        finally
+        {
+            TrySet(former);
+        }
+    }
+
+    // False if the process has no console, as in a scheduled task.
+    private static bool TrySet(Encoding encoding)
+    {
+        try
+        {
+            Console.OutputEncoding = encoding;
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+}
