@@ -88,7 +88,7 @@ internal sealed class CommandLine
         {
             var message = Passwords.Hide(exception.Message.ReplaceLineEndings(" "));
             await error.WriteLineAsync(
-                exception is FlameEdgeException or IOException or UnauthorizedAccessException
+                exception is FlameEdgeException or IOException or UnauthorizedAccessException or DllNotFoundException
                     ? message
                     : $"an error in FlameEdge itself: {exception.GetType().Name}: {message} Please report it with this line and the job file."
             );

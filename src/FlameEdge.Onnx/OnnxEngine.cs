@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.OnlyScoring;
+using FlameEdge.Onnx.Training;
 using FlameEdge.Topology;
 using Microsoft.ML.OnnxRuntime;
 using ModelMetadata = FlameEdge.Onnx.Predicting.ModelMetadata;
@@ -17,7 +18,14 @@ public sealed class OnnxEngine : IEngine, IModelInputs
     public string Name => "onnx";
 
     /// <inheritdoc/>
-    public string Version => OrtEnv.Instance().GetVersionString();
+    public string Version
+    {
+        get
+        {
+            WindowsRuntime.Start();
+            return OrtEnv.Instance().GetVersionString();
+        }
+    }
 
     /// <inheritdoc/>
     public string PackageVersion => typeof(OrtEnv).Assembly.GetName().Version?.ToString(3) ?? "unknown";
@@ -28,6 +36,7 @@ public sealed class OnnxEngine : IEngine, IModelInputs
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
     {
+        WindowsRuntime.Start();
         if (model.IsOnlyScored)
         {
             return new ScoredFile(model, sampleShape, classCount, training);

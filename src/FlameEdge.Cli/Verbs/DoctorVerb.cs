@@ -69,6 +69,10 @@ internal static class DoctorVerb
         {
             return new(true, "engines", string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}")));
         }
+        catch (DllNotFoundException error) when (OperatingSystem.IsWindows())
+        {
+            return new(false, "engines", error.Message.ReplaceLineEndings(" "), ExitCode.Internal);
+        }
         catch (Exception error)
             when (error is DllNotFoundException or TypeInitializationException or BadImageFormatException or FlameEdgeException)
         {

@@ -9,7 +9,7 @@ namespace FlameEdge.Onnx.Inspection;
 internal sealed class CheckRun : IDisposable
 {
     private readonly InferenceSession _session;
-    private readonly RunOptions _options = new();
+    private readonly RunOptions _options = Sessions.NewRunOptions();
     private readonly string _name;
     private readonly Dictionary<string, OrtValue> _inputs;
 

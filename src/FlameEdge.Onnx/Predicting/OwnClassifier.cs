@@ -16,7 +16,7 @@ namespace FlameEdge.Onnx.Predicting;
 internal sealed class OwnClassifier : IWindowClassifier
 {
     private readonly InferenceSession _session;
-    private readonly RunOptions _options = new();
+    private readonly RunOptions _options = Sessions.NewRunOptions();
     private readonly string _output;
     private readonly string _name;
     private readonly float[] _probabilities;

@@ -15,7 +15,7 @@ public sealed class Predictor : IDisposable
 {
     private readonly InferenceSession _session;
     private readonly RowInputs _inputs;
-    private readonly RunOptions _options = new();
+    private readonly RunOptions _options = Sessions.NewRunOptions();
     private readonly string _name;
     private StandardFigures? _figures;
 

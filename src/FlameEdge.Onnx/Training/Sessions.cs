@@ -25,6 +25,7 @@ internal static class Sessions
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
     public static InferenceSession OpenBuilt(ModelProto model, string name, int threads = 1)
     {
+        WindowsRuntime.Start();
         using var options = new SessionOptions();
 
         // The first run fills the runtime's arena. A memory pattern would allocate the same room again for the later runs.
@@ -49,8 +50,16 @@ internal static class Sessions
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
     public static InferenceSession Open(byte[] model, string name, GraphOptimizationLevel optimization, int threads = 1)
     {
+        WindowsRuntime.Start();
         using var options = new SessionOptions();
         return Open(model, name, optimization, threads, options);
+    }
+
+    /// <summary>Options for runs, which a class may need before it opens its session.</summary>
+    public static RunOptions NewRunOptions()
+    {
+        WindowsRuntime.Start();
+        return new();
     }
 
     private static ModelProto WithoutShapes(ModelProto model)
