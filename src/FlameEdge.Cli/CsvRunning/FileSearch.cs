@@ -2,6 +2,7 @@ using System.IO.Enumeration;
 using System.Text.RegularExpressions;
 using FlameEdge.Cli.TableFiles;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -62,6 +63,11 @@ internal static partial class FileSearch
     /// <summary>The files and folders that the words name, with patterns expanded.</summary>
     /// <inheritdoc cref="Find" path="/exception"/>
     public static string[] Expand(IReadOnlyList<string> words) => [.. words.SelectMany(word => Expand(word, isFirst: word == words[0]))];
+
+    /// <summary>Replaces each pattern by the paths that match it. Other words stay, also if they name no file.</summary>
+    /// <exception cref="DatasetException">A pattern matches nothing.</exception>
+    public static string[] ExpandPatterns(IEnumerable<string> words) =>
+        [.. words.SelectMany(static word => IsPattern(word) ? Expand(word, isFirst: true) : [word])];
 
     /// <summary>The first path that a word names, unless it is the folder of a job; null if there is none.</summary>
     public static string? FirstOf(string word) => Matches(word).FirstOrDefault() is { } path && !IsJobFolder(path) ? path : null;
@@ -143,7 +149,7 @@ internal static partial class FileSearch
 
     private static bool HoldsJob(string path)
     {
-        using var reader = File.OpenText(path);
+        using var reader = new StreamReader(DataFolder.Everywhere.Open(path));
         var start = new char[JobStartChars];
         return JobKey().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
     }

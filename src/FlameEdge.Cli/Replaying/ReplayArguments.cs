@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Playing.Reading;
@@ -29,7 +30,7 @@ internal sealed class ReplayArguments
     private readonly Option<string?> _zone = One(
         "--time-zone",
         "ZONE",
-        "the zone of times that name none, such as Europe/Berlin; by default UTC"
+        $"the zone of times that name none, such as {ZoneNames.Example}; by default UTC"
     );
     private readonly Option<string?> _decimal = One(
         "--decimal",
@@ -115,12 +116,13 @@ internal sealed class ReplayArguments
     /// <exception cref="TopologyException">An option is wrong.</exception>
     public ReplayRequest? Read(ParseResult parsed)
     {
-        if (parsed.GetValue(_files) is not [var first, ..] files)
+        if (parsed.GetValue(_files) is not [_, ..] words)
         {
             return null;
         }
 
         RequirePartners(parsed);
+        var files = FileSearch.ExpandPatterns(words);
         var recording = new RecordingOptions([.. files.DistinctBy(static file => file.Length == 0 ? file : Path.GetFullPath(file))])
         {
             Device = parsed.GetValue(_device),
@@ -131,7 +133,7 @@ internal sealed class ReplayArguments
             Csv = new() { DecimalMark = parsed.GetValue(_decimal)?[0], Missing = parsed.GetValue(_missing) ?? [] },
         };
         string[] rate = parsed.GetValue(_rate) is { } text ? [$"alarm.falseAlarmsPerWeek={text}"] : [];
-        return new(recording, parsed.GetValue(_out) ?? Path.Combine("out", SafeName.From(RecordingFile.DeviceOf(first)) ?? "watch"))
+        return new(recording, parsed.GetValue(_out) ?? Path.Combine("out", SafeName.From(RecordingFile.DeviceOf(files[0])) ?? "watch"))
         {
             Telemetry = parsed.GetValue(_telemetry),
             Dataset = parsed.GetValue(_dataset),
@@ -161,7 +163,8 @@ internal sealed class ReplayArguments
         TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
             ? zone
             : throw new TopologyException(
-                $"--time-zone '{name}': this computer knows no such zone; write one like Europe/Berlin or Etc/GMT-2"
+                $"--time-zone '{name}': this computer knows no such zone; write one like {ZoneNames.Example}"
+                    + (OperatingSystem.IsWindows() ? ", as 'tzutil /l' lists them" : " or Etc/GMT-2")
             );
 
     private static DateTimeOffset TimeOf(string text, TimeZoneInfo? zone) =>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
 using FlameEdge.Rounds;
@@ -28,8 +29,8 @@ internal static class CompareVerb
         {
             List<(string Name, JobResult Result)> runs =
             [
-                .. parsed
-                    .GetValue(folders)!
+                .. FileSearch
+                    .ExpandPatterns(parsed.GetValue(folders)!)
                     .Select(folder => (folder.TrimEnd('/', '\\'), JobResult.Read(Path.Combine(folder, "result.json")))),
             ]; // The argument is required.
             var output = parsed.InvocationConfiguration.Output;

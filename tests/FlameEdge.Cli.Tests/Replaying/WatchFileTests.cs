@@ -186,6 +186,15 @@ public sealed class WatchFileTests : Tool
     }
 
     [Fact]
+    public async Task A_pattern_is_expanded_if_no_shell_has_done_that()
+    {
+        var (code, output, _) = await WatchAsync("--file", Path.ChangeExtension(Recording(), "c*"));
+
+        Assert.Equal(ExitCode.Ok, code);
+        Assert.Contains("press.csv: 1 584 rows", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Without_a_file_the_error_names_the_option() => (await Outcome.OfAsync("watch")).IsRefusal(ExitCode.BadJob, "--file");
 
     [Fact]

@@ -42,7 +42,7 @@ internal static class RecordingRemarks
         if (options.Zone is null && rows.Files.Where(static file => file.Times.IsLocal).ToList() is [_, ..] local)
         {
             yield return $"{NamesOf(local)}: the times name no zone, and count as UTC. "
-                + "For local times add --time-zone, such as Europe/Berlin.";
+                + $"For local times add --time-zone, such as {ZoneNames.Example}.";
         }
     }
 
