@@ -28,7 +28,10 @@ internal static class ClientSettings
         }
 
         var file = SettingsFile.Read(parsed.GetResult(config) is { Tokens: [var token, ..] } ? token.Value : Variable(FileVariable));
-        file = file.Count == 0 && LacksBroker(parsed) && File.Exists(serviceFile) ? SettingsFile.Read(serviceFile) : file;
+
+        // Windows has no such service, and any user can make its folder there.
+        var hasService = !OperatingSystem.IsWindows() && File.Exists(serviceFile);
+        file = file.Count == 0 && LacksBroker(parsed) && hasService ? SettingsFile.Read(serviceFile) : file;
         List<(string Option, SettingValue Value)> missing = [];
         foreach (var option in command.Options.Select(option => option.Name).Where(option => !IsGiven(parsed, option)))
         {

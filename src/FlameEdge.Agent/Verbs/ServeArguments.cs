@@ -11,7 +11,7 @@ internal sealed class ServeArguments
 {
     private readonly Option<string?> _file = new("--config")
     {
-        Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists",
+        Description = $"configuration file; by default {DefaultPlaces.Here.Config}, if it exists",
         HelpName = "FILE",
     };
     private readonly Option<string[]> _sets = new("--set")
@@ -50,8 +50,21 @@ internal sealed class ServeArguments
     }
 
     /// <summary>Reads the local configuration from the file, the drop-ins, the environment and the command line.</summary>
-    public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds) =>
-        new ConfigSources
+    /// <remarks>Warns about files and settings that the user may expect it to read.</remarks>
+    public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds)
+    {
+        var sources = SourcesOf(parsed, kinds);
+        var configuration = sources.Read();
+        foreach (var line in sources.UnusedBy(configuration))
+        {
+            parsed.InvocationConfiguration.Error.WriteLine($"warning: {line}");
+        }
+
+        return configuration;
+    }
+
+    private ConfigSources SourcesOf(ParseResult parsed, KindCatalog kinds) =>
+        new()
         {
             Kinds = kinds,
             File = parsed.GetValue(_file),
@@ -74,5 +87,5 @@ internal sealed class ServeArguments
                     )
                 ),
             ],
-        }.Read();
+        };
 }

@@ -35,7 +35,7 @@ internal sealed class AgentSettings
     public string? Profile { get; set; }
 
     /// <summary>The folder for the agent's own state, its jobs' state and their results.</summary>
-    public string State { get; set; } = "/var/lib/flameedge";
+    public string State { get; set; } = DefaultPlaces.Here.State;
 
     /// <summary>The only folder jobs may read; <c>data</c> in the state folder by default.</summary>
     public string? Data { get; set; }

@@ -81,7 +81,7 @@ internal static class ConfigKeys
         new("profile", "none", "firmware profile with the limits of a gateway class: a file, or the name of a class", (value, to) =>
             to.Profile = value.Text(isFit: static text => text.Length > 0)
         ),
-        new("state", "/var/lib/flameedge", "folder where the agent keeps its state, its jobs and their results", (value, to) =>
+        new("state", DefaultPlaces.Here.State, "folder where the agent keeps its state, its jobs and their results", (value, to) =>
             to.State = File(value) ?? to.State
         ),
         new("data", "the folder data in the state folder", "folder that jobs may read; they may read no other", (value, to) =>

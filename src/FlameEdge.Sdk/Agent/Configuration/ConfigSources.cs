@@ -6,9 +6,6 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>The sources of an agent's local configuration.</summary>
 internal sealed record ConfigSources
 {
-    /// <summary>The file that is read, if it exists, when no file is named.</summary>
-    public const string DefaultFile = "/etc/flameedge/agent.json";
-
     /// <summary>The file; null for the default one.</summary>
     public string? File { get; init; }
 
@@ -27,7 +24,7 @@ internal sealed record ConfigSources
     /// <summary>Reads all layers. Invalid content does not throw; it is listed in the configuration's problems.</summary>
     public AgentConfiguration Read()
     {
-        var file = Path.GetFullPath(File ?? DefaultFile);
+        var file = Path.GetFullPath(File ?? DefaultPlaces.Here.Config);
         return new AgentConfiguration(
             [
                 .. LayersOf(file, mayBeMissing: File is null, Content),
@@ -37,6 +34,10 @@ internal sealed record ConfigSources
             Kinds
         );
     }
+
+    /// <summary>A warning for each file or setting that exists, but that the agent does not use.</summary>
+    public IEnumerable<string> UnusedBy(AgentConfiguration configuration) =>
+        DefaultPlaces.Here.UnusedAt(DefaultPlaces.Unix, File is not null, configuration.Values.ContainsKey("state"));
 
     /// <summary>The layers of a file and of the files in its drop-in folder.</summary>
     public static IReadOnlyList<ConfigLayer> LayersOf(string file, bool mayBeMissing = false, byte[]? content = null)

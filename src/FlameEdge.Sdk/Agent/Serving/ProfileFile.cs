@@ -7,11 +7,11 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>Finds and reads an agent's firmware profile.</summary>
 internal static class ProfileFile
 {
+    // On Windows, any user can make the folders of Linux.
     private static readonly string[] s_folders =
     [
         Path.Combine(AppContext.BaseDirectory, "firmware-profiles"),
-        "/usr/share/flameedge/firmware-profiles",
-        "/etc/flameedge/firmware-profiles",
+        .. OperatingSystem.IsWindows() ? [] : (string[])["/usr/share/flameedge/firmware-profiles", "/etc/flameedge/firmware-profiles"],
     ];
 
     /// <summary>Reads the profile. Returns null if no profile is named.</summary>
