@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 using Microsoft.Extensions.Logging;
 
@@ -178,10 +179,10 @@ internal sealed partial class DatabaseOpener(string folder, ManifestFolder manif
 
         var aside = $"{_path}.broken-{number}";
         var log = DatabaseFile.LogOf(_path);
-        File.Move(_path, aside);
+        Rename.File(_path, aside);
         if (File.Exists(log))
         {
-            File.Move(log, $"{log}.broken-{number}");
+            Rename.File(log, $"{log}.broken-{number}");
         }
 
         _isSetAside = true;

@@ -91,13 +91,15 @@ internal sealed class DataFolder
         : IsEverywhere || (IsBelow(_folders, Path.Join(path, "_")) && IsInside(path)) ? null
         : Outside().Message;
 
-    /// <summary>True if a path is a folder or lies below it. On Linux, links are followed in both.</summary>
+    /// <summary>True if a path is a folder or lies below it. Linux follows links in both; other systems ignore case.</summary>
     public static bool Contains(string folder, string path) => IsBelow([Resolved(folder)], Path.Join(Resolved(path), "_"));
 
-    private static string Resolved(string path) => (OperatingSystem.IsLinux() ? RealPath(path) : null) ?? Path.GetFullPath(path);
+    private static string Resolved(string path) =>
+        OperatingSystem.IsLinux() ? RealPath(path) ?? Path.GetFullPath(path) : Path.GetFullPath(path).ToUpperInvariant();
 
+    // A logger may have the file open, or rename it meanwhile. Windows allows that only if each reader does.
     private static FileStream OpenAny(string path) =>
-        new(path, FileMode.Open, FileAccess.Read, FileShare.Read, BufferBytes, FileOptions.SequentialScan);
+        new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, BufferBytes, FileOptions.SequentialScan);
 
     private static RefusedFileException Outside() =>
         new(

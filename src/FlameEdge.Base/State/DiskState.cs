@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Files;
 
 namespace FlameEdge.State;
 
@@ -83,7 +84,9 @@ internal readonly partial record struct DiskState(string? Fault, long FreeBytes,
     /// <summary>What a person can do about a failed write.</summary>
     /// <param name="usual">The advice for a full disk, and for causes other than the disk.</param>
     public static string AdviceOf(Exception error, string usual) =>
-        FaultOf(error) is { } fault and not Full ? $"T{fault[1..]}. {RemedyOf(fault)}, or choose another folder" : usual;
+        error is FileInUseException ? "Close it there, and check that it is not read-only"
+        : FaultOf(error) is { } fault and not Full ? $"T{fault[1..]}. {RemedyOf(fault)}, or choose another folder"
+        : usual;
 
     private static bool IsReadOnly(string folder)
     {

@@ -32,7 +32,7 @@ public static partial class DurableFile
             }
 
             CrashPoint.Reach("file-before-rename");
-            File.Move(temporary, path, overwrite: true);
+            Rename.File(temporary, path, overwrite: true);
             FlushFolderOf(path);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -55,7 +55,7 @@ public static partial class DurableFile
         {
             FlushAll(file);
             CrashPoint.Reach("file-before-rename");
-            File.Move(from, to, overwrite: true);
+            Rename.File(from, to, overwrite: true);
             FlushFolderOf(to);
             return true;
         }

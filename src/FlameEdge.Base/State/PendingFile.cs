@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 
 namespace FlameEdge.State;
 
@@ -33,7 +34,7 @@ internal sealed class PendingFile(string path) : IDisposable
     {
         _stream?.Flush(flushToDisk: true);
         _stream?.Dispose();
-        File.Move(_unfinished, path, overwrite: true);
+        Rename.File(_unfinished, path, overwrite: true);
         DurableFile.FlushFolderOf(path);
     }
 

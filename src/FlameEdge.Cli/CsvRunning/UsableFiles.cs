@@ -67,7 +67,7 @@ internal static partial class UsableFiles
 
     private static long LengthOf(string path)
     {
-        using var file = File.OpenRead(path);
+        using var file = DataFolder.Everywhere.Open(path);
         return file.CanSeek ? file.Length : throw new DatasetException($"{path}: this is a pipe; write its content to a file");
     }
 

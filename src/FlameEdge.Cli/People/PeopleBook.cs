@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Cli.Service;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Live.People;
 using FlameEdge.State;
 
@@ -88,7 +89,7 @@ internal sealed class PeopleBook(string path, ServiceMachine? service = null)
             }
 
             await (service?.DoAsync("chown", "-h", $"{ServiceMachine.User}:", next) ?? Task.CompletedTask);
-            File.Move(next, path, overwrite: true);
+            Rename.File(next, path, overwrite: true);
             ownsNext = false;
             DurableFile.FlushFolderOf(path);
         }

@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Agent.Files;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Access.Files;
 using FlameEdge.State;
@@ -90,7 +91,7 @@ internal sealed class RightsFile(string path, IAccessWriter writer)
                 FileOwner.Give(temporary, former.Owner);
             }
 
-            File.Move(temporary, target, overwrite: true);
+            Rename.File(temporary, target, overwrite: true);
         }
         finally
         {

@@ -1,5 +1,6 @@
 using FlameEdge.Cli.Watching;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Service;
@@ -98,11 +99,11 @@ internal sealed class ServiceInstall(ServiceMachine machine, HostParts parts, Wa
         await machine.DoAsync(["chmod", "a+rX", next, .. open]);
         if (Directory.Exists(machine.Settings))
         {
-            Directory.Move(machine.Settings, Former);
+            Rename.Folder(machine.Settings, Former);
             _undo.Push(["mv", "-T", Former, machine.Settings]);
         }
 
-        Directory.Move(next, machine.Settings);
+        Rename.Folder(next, machine.Settings);
         _undo.Push(["rm", "-rf", machine.Settings]);
     }
 

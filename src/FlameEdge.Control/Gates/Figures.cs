@@ -22,7 +22,7 @@ internal static class Figures
     {
         try
         {
-            using var reader = new StreamReader(path);
+            using var reader = new StreamReader(File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
             return reader.ReadLine()?.Trim();
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 
 namespace FlameEdge.Mqtt.Identity;
 
@@ -180,7 +181,7 @@ internal sealed class IdentityFolder(string path)
     {
         try
         {
-            File.Move(from, to, overwrite: true);
+            Rename.File(from, to, overwrite: true);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -219,7 +220,7 @@ internal sealed class IdentityFolder(string path)
                 stream.Flush(flushToDisk: true);
             }
 
-            File.Move(passing, file, overwrite);
+            Rename.File(passing, file, overwrite);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -4,6 +4,7 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
 using FlameEdge.Topology;
@@ -76,12 +77,12 @@ internal sealed record JobParcel(
         Pack(text["model"], "path", reading.Plan?.Job.Model is { IsOwn: true } own ? ReaderOf(own, isWithData) : ModelInOneFile.Of);
         foreach (var dataset in isWithData ? (text["datasets"] as JsonArray)?.OfType<JsonObject>() ?? [] : [])
         {
-            Pack(dataset, "path", File.ReadAllBytes);
-            Pack(dataset, "labelsPath", File.ReadAllBytes);
+            Pack(dataset, "path", DataFolder.Everywhere.ReadAllBytes);
+            Pack(dataset, "labelsPath", DataFolder.Everywhere.ReadAllBytes);
             for (var at = 0; dataset["paths"] is JsonArray paths && at < paths.Count; at++)
             {
                 // The job reader has accepted the path, so it is not null.
-                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), File.ReadAllBytes));
+                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), DataFolder.Everywhere.ReadAllBytes));
             }
         }
 

@@ -1,5 +1,6 @@
 using System.Text;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 
 namespace FlameEdge.Agent.Serving;
@@ -10,12 +11,10 @@ internal static class StateOwner
     private const string OwnerFile = "agent.owner";
     private const string FormerFolder = "former";
 
-    private static readonly string[] s_identities =
-    [
-        "/etc/machine-id",
-        "/proc/device-tree/serial-number",
-        "/sys/class/dmi/id/product_uuid",
-    ];
+    // On Windows, any user can make these files.
+    private static readonly string[] s_identities = OperatingSystem.IsWindows()
+        ? []
+        : ["/etc/machine-id", "/proc/device-tree/serial-number", "/sys/class/dmi/id/product_uuid"];
 
     // Everything that an agent stores. The data folder is not moved, because it is empty or was copied on purpose.
     private static readonly string[] s_stored =
@@ -93,7 +92,7 @@ internal static class StateOwner
         Directory.CreateDirectory(folder);
         foreach (var stored in s_stored.Where(stored => Path.Exists(Path.Combine(state, stored))))
         {
-            Directory.Move(Path.Combine(state, stored), Path.Combine(folder, stored));
+            Rename.Folder(Path.Combine(state, stored), Path.Combine(folder, stored));
         }
 
         return folder;
