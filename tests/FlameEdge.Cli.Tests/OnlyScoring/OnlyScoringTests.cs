@@ -85,7 +85,7 @@ public sealed class OnlyScoringTests : WearFiles
     {
         var table = Files.Table("power.csv", "amps,state", static row => $"{row % 23}.5,{500 + (row % 23)}.25");
         string[] learn = [table, "--label", "state", "--predict", "number", "--set", "rounds.count=1"];
-        var (first, _) = await RunAsync("first", learn);
+        var (first, _) = await RunAsync("first", [.. learn, "--set", "model.kind=mlp"]);
         var (next, _) = await RunAsync("next", [.. learn, "--model", Files["first/predictor.onnx"]]);
         var (scored, _) = await RunAsync("scored", Scoring(table, "next/predictor.onnx"));
 
