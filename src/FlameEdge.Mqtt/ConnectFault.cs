@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Net.WebSockets;
+using System.Security.Authentication;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using MQTTnet.Exceptions;
@@ -27,7 +28,7 @@ internal static class ConnectFault
             || exception is MqttCommunicationException and not MqttCommunicationTimedOutException;
         if (attempt.Trust is not { HasAccepted: true } || !(hasAlert || isCutOff) || WebRefusal.Of(exception) is not null)
         {
-            return null;
+            return exception is AuthenticationException ? InHandshake(exception, options) : null;
         }
 
         var alert = hasAlert ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..] : null;
@@ -115,6 +116,20 @@ internal static class ConnectFault
         {
             Fault = ChannelFault.BrokerUnreachable,
         };
+
+    // In TLS 1.2, which Windows 10 uses, a broker refuses a client within the handshake. Its alert seldom names the cause.
+    private static CredentialsException InHandshake(Exception exception, MqttOptions options)
+    {
+        var question = options.CertificateFile is { } file ? $"trusts the certificate {file}" : "asks for a certificate";
+        return new(
+            $"the TLS handshake with the broker at {options.Host}:{options.Port} has failed ({ReasonOf(exception)}); "
+                + $"check whether it {question}, and whether this port has a TLS version that this system knows",
+            exception
+        )
+        {
+            IsCertain = false,
+        };
+    }
 
     private static Exception Innermost(Exception exception)
     {

@@ -1,3 +1,5 @@
+using System.Security.Authentication;
+
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>The message for a connection that ends after the TLS handshake.</summary>
@@ -38,6 +40,20 @@ public sealed class ConnectFaultTests
         ];
 
         Assert.All(cases, one => Assert.Equal(one.IsRefusal, ConnectFault.IsRefusal(one.Cause, OptionsOf(isCluster))));
+    }
+
+    [Theory]
+    [InlineData(null, "asks for a certificate")]
+    [InlineData("gw.pem", "trusts the certificate gw.pem")]
+    public void A_failed_handshake_is_explained_and_tried_again(string? certificate, string question)
+    {
+        var failure = new AuthenticationException("See the inner exception.", new InvalidDataException("Bad message."));
+
+        var fault = ConnectFault.OfTrust(failure, new(new(), Trust: null), new() { CertificateFile = certificate });
+
+        Assert.NotNull(fault);
+        Assert.False(fault.IsCertain);
+        Assert.Contains($"has failed (Bad message); check whether it {question}", fault.Message, StringComparison.Ordinal);
     }
 
     private static MqttOptions OptionsOf(bool isCluster) =>
