@@ -143,9 +143,9 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
 
     private X509Certificate2 Load(string file, string keyFile)
     {
-        Reading("certificate", file, () => X509CertificateLoader.LoadCertificateFromFile(file).Dispose());
+        Reading("certificate", file, () => FleetCertificates.Load(file).Dispose());
         Reading("key", keyFile, () => File.OpenRead(keyFile).Dispose());
-        var certificate = Joined(file, keyFile);
+        var certificate = TlsKey.Usable(Joined(file, keyFile));
         var now = time.GetUtcNow().UtcDateTime;
         var from = certificate.NotBefore.ToUniversalTime();
         var until = certificate.NotAfter.ToUniversalTime();
@@ -166,12 +166,14 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     {
         try
         {
-            return TlsKey.Usable(X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile));
+            return X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile);
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
             throw new CredentialsException(
-                $"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; use the key that the certificate was issued for",
+                $"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; "
+                    + "use the key that the certificate was issued for"
+                    + (OperatingSystem.IsLinux() ? "" : $". If it is that key, this system cannot load it: {exception.Message}"),
                 exception
             );
         }

@@ -40,12 +40,15 @@ internal static class FleetCertificates
             ? [.. hosts.EnumerateDnsNames(), .. hosts.EnumerateIPAddresses().Select(address => address.ToString())]
             : [];
 
+    /// <summary>The first certificate in a PEM file. The loader of Windows would fail if a key stands before it.</summary>
+    public static X509Certificate2 Load(string file) => X509Certificate2.CreateFromPem(File.ReadAllText(file));
+
     /// <summary>The first certificate in a file; null if it cannot be read.</summary>
     public static X509Certificate2? TryLoad(string file)
     {
         try
         {
-            return File.Exists(file) ? X509CertificateLoader.LoadCertificateFromFile(file) : null;
+            return File.Exists(file) ? Load(file) : null;
         }
         catch (Exception exception) when (exception is CryptographicException or IOException or UnauthorizedAccessException)
         {
