@@ -122,7 +122,7 @@ internal static class DoctorVerb
     {
         var isThere = (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(Path.PathSeparator)
-            .Any(folder => File.Exists(Path.Combine(folder, "mosquitto_sub")));
+            .Any(folder => File.Exists(Path.Combine(folder, OperatingSystem.IsWindows() ? "mosquitto_sub.exe" : "mosquitto_sub")));
         return new(
             true,
             "mosquitto clients",

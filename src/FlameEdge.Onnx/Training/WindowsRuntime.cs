@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
@@ -5,6 +6,8 @@ namespace FlameEdge.Onnx.Training;
 /// <summary>Starts ONNX Runtime on Windows. There it needs a library that a machine may lack, and it reports through the system.</summary>
 internal static class WindowsRuntime
 {
+    private const string Advice = "ONNX Runtime cannot be loaded. Install the newest Microsoft Visual C++ Redistributable";
+
     /// <summary>Loads the runtime, and switches off its usage reports. Does nothing on other systems.</summary>
     /// <exception cref="DllNotFoundException">The runtime cannot be loaded. The message says what to install.</exception>
     public static void Start()
@@ -14,6 +17,12 @@ internal static class WindowsRuntime
             return;
         }
 
+        // A failed initializer stays failed until the process ends. After this check, an agent can try again.
+        if (!CanLoad("msvcp140_1.dll") && !CanLoad("onnxruntime.dll"))
+        {
+            throw new DllNotFoundException($"{Advice}.");
+        }
+
         try
         {
             OrtEnv.Instance().DisableTelemetryEvents();
@@ -21,10 +30,11 @@ internal static class WindowsRuntime
         catch (TypeInitializationException error)
         {
             throw new DllNotFoundException(
-                "ONNX Runtime cannot be loaded. Install the newest Microsoft Visual C++ Redistributable, "
-                    + $"and check that the program has its onnxruntime.dll. Windows says: {error.GetBaseException().Message}",
+                $"{Advice}, and check that the program has its onnxruntime.dll. Windows reports: {error.GetBaseException().Message}",
                 error
             );
         }
     }
+
+    private static bool CanLoad(string library) => NativeLibrary.TryLoad(library, typeof(OrtEnv).Assembly, searchPath: null, out _);
 }
