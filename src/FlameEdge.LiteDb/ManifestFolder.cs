@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 
 namespace FlameEdge.LiteDb;
@@ -32,7 +33,7 @@ internal sealed class ManifestFolder(string folder, DiskPulse? pulse)
             _late.Remove(path);
             if (File.Exists(path))
             {
-                File.Delete(path);
+                BusyFile.Delete(path);
                 removed.Add(path);
             }
         }

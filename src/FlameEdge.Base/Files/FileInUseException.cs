@@ -1,5 +1,5 @@
 namespace FlameEdge.Files;
 
-/// <summary>Windows has refused a rename for several seconds.</summary>
+/// <summary>Windows has refused to change a file for several seconds.</summary>
 internal sealed class FileInUseException(Exception refusal)
     : IOException($"{refusal.Message.TrimEnd('.')}. Another program may have the file open.", refusal);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using FlameEdge.Cli.Canoe.Broker;
 using FlameEdge.Collaborative.Bench;
+using FlameEdge.Files;
 
 namespace FlameEdge.Cli.Canoe;
 
@@ -51,7 +52,7 @@ internal sealed class CanoeReport(string folder)
             WriteDataset(dataset.Key, rates[dataset.Key], [.. dataset]);
         }
 
-        File.WriteAllText(Path, _text.ToString());
+        BusyFile.Retry(() => File.WriteAllText(Path, _text.ToString()));
     }
 
     private void WriteClaims(ClaimResult[] claims)

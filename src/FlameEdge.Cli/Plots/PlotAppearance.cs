@@ -1,3 +1,4 @@
+using FlameEdge.Files;
 using ScottPlot;
 using SkiaSharp;
 
@@ -76,7 +77,8 @@ internal static class PlotAppearance
     public static void Save(SKSurface surface, string path)
     {
         using var pixels = surface.PeekPixels();
-        using var png = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3));
-        File.WriteAllBytes(path, png is null ? throw new IOException($"{path} cannot be drawn; free some memory") : png.AsSpan());
+        using var png = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3))
+            ?? throw new IOException($"{path} cannot be drawn; free some memory");
+        BusyFile.Retry(() => File.WriteAllBytes(path, png.AsSpan()));
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Files;
 using FlameEdge.Live;
 
 namespace FlameEdge.Cli.Replaying;
@@ -20,7 +21,7 @@ internal sealed class AlarmPage(ReplayOutcome outcome, SignalTraces signals)
             .Order(StringComparer.Ordinal)
             .ToLookup(Path.GetExtension, StringComparer.Ordinal);
         var imports = new JsonObject { ["imports"] = new JsonObject(names[".js"].Select(ModuleOf)) };
-        using var file = File.Create(path);
+        using var file = BusyFile.Retry(() => File.Create(path));
         file.Write(Encoding.UTF8.GetBytes($"{parts[0]}{string.Concat(names[".css"].Select(TextOf))}{parts[1]}{imports}{parts[2]}"));
         using (var json = new Utf8JsonWriter(file))
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Live.Playing;
 
 namespace FlameEdge.Cli.Replaying;
@@ -49,7 +50,7 @@ internal sealed class ReplayFiles
         }
 
         Directory.CreateDirectory(Path.GetFullPath(Path.Combine(path, "..")));
-        var scores = File.CreateText(path);
+        var scores = BusyFile.Retry(() => File.CreateText(path));
         scores.WriteLine("device,time,score,alarm");
         return scores;
     }
@@ -69,7 +70,7 @@ internal sealed class ReplayFiles
                 CsvCell.Of(alarm.Why, ',')
             )
         );
-        File.WriteAllLines(_table, lines.Prepend("device,kind,from,to,why"));
+        BusyFile.Retry(() => File.WriteAllLines(_table, lines.Prepend("device,kind,from,to,why")));
         var page = Path.Combine(_request.Folder, "alarms.html");
         new AlarmPage(outcome, signals).Write(page);
         outcome.Files.AddRange(new[] { picture, _table, _request.Scores, page }.OfType<string>());

@@ -24,7 +24,7 @@ internal sealed class RightsFile(string path, IAccessWriter writer)
         // A pipe or a terminal has no former text and cannot be replaced.
         if (path is "/dev/stdout" or "/dev/stderr" || FileOwner.Of(path) is { IsFile: false })
         {
-            Guard(() => File.WriteAllText(path, writer.Write(list)));
+            Guard(() => BusyFile.Retry(() => File.WriteAllText(path, writer.Write(list))));
             return;
         }
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Identity;
 
@@ -60,7 +61,7 @@ internal sealed class SensorLogins(string fleet, string hashes)
 
         foreach (var file in names.Select(FileOf).Where(File.Exists))
         {
-            File.Delete(file);
+            BusyFile.Delete(file);
         }
     }
 

@@ -6,6 +6,7 @@ using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Operating;
 using FlameEdge.Running;
 using Spectre.Console;
@@ -92,7 +93,7 @@ internal sealed class JobShowing(
         if (!isOfStatus || status.Importance is not { Count: > 0 } importance)
         {
             // Delete the picture of another model, which could be mistaken for this one's.
-            File.Delete(path);
+            BusyFile.Delete(path);
             return [];
         }
 

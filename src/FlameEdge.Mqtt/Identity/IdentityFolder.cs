@@ -86,7 +86,7 @@ internal sealed class IdentityFolder(string path)
         {
             MakeFolder(Former);
             Move(present.CertificateFile, Path.Combine(Former, $"{name}.{present.Serial}.pem"));
-            File.Delete(Path.Combine(Issued, $"{name}.key"));
+            BusyFile.Delete(Path.Combine(Issued, $"{name}.key"));
         }
     }
 
@@ -135,7 +135,7 @@ internal sealed class IdentityFolder(string path)
         {
             if (File.Exists(file))
             {
-                File.Delete(file);
+                BusyFile.Delete(file);
             }
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)

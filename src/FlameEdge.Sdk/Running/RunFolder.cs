@@ -3,6 +3,7 @@ using System.Text.Json;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
+using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.LiteDb;
 using FlameEdge.State;
@@ -62,13 +63,13 @@ internal sealed class RunFolder : IAsyncDisposable
                 }
 
                 await state.DisposeAsync();
-                Directory.Delete(statePath, recursive: true);
+                BusyFile.DeleteFolder(statePath);
                 state = LiteDbStateStore.Open(statePath, logger);
             }
 
             if (!request.IsResume)
             {
-                System.IO.File.Delete(System.IO.Path.Combine(path, RunResults.EventsFile));
+                BusyFile.Delete(System.IO.Path.Combine(path, RunResults.EventsFile));
             }
 
             var folder = new RunFolder(path, state);

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
@@ -45,7 +46,7 @@ internal static class RunLoops
         var path = folder.File(StartFile);
         if (!isResume)
         {
-            File.Delete(path);
+            BusyFile.Delete(path);
         }
 
         return new(plan.Job with { Model = plan.Job.Model is { } model ? model with { Path = path } : null }, plan.Workers);

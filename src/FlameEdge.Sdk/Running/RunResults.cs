@@ -4,6 +4,7 @@ using FlameEdge.Collaborative.Results;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
@@ -81,7 +82,9 @@ internal sealed class RunResults(
         lock (_gate)
         {
             HasEvents = true;
-            using var file = File.Open(Path.Combine(folder, EventsFile), FileMode.Append, FileAccess.Write, FileShare.Read);
+            using var file = BusyFile.Retry(() =>
+                File.Open(Path.Combine(folder, EventsFile), FileMode.Append, FileAccess.Write, FileShare.Read)
+            );
             file.Write([.. happened.Json.Span, (byte)'\n']);
         }
     }
@@ -249,13 +252,26 @@ internal sealed class RunResults(
     // Deletes a leftover file of an earlier run, which would be mistaken for a result of this one.
     private void WriteOrRemove(string name, byte[]? content, List<string> files)
     {
-        if (content is null)
+        if (content is not null)
         {
-            DurableFile.TryDelete(Path.Combine(folder, name));
-            return;
+            Write(name, content, files);
         }
+        else if (File.Exists(Path.Combine(folder, name)))
+        {
+            Remove(Path.Combine(folder, name));
+        }
+    }
 
-        Write(name, content, files);
+    private static void Remove(string path)
+    {
+        try
+        {
+            BusyFile.Delete(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw DurableFile.Unwritable(path, error);
+        }
     }
 
     // External writers use a temporary name first, so that a half-written file never has a result's name.

@@ -3,16 +3,16 @@ using FlameEdge.State;
 
 namespace FlameEdge.Tests.Files;
 
-public sealed class RenameTests
+public sealed class BusyFileTests
 {
     private TimeSpan _waited;
 
     [Fact]
-    public void A_rename_is_repeated_until_the_reader_has_closed_the_file()
+    public void A_change_is_repeated_until_the_reader_has_closed_the_file()
     {
         Queue<Exception> refusals = new([new UnauthorizedAccessException(), new IOException("in use", unchecked((int)0x80070020))]);
 
-        Repeat(() => _ = refusals.TryDequeue(out var refusal) ? throw refusal : 0);
+        Repeat(() => refusals.TryDequeue(out var refusal) ? throw refusal : 0);
 
         Assert.Equal(TimeSpan.FromMilliseconds(40), _waited);
     }
@@ -38,5 +38,5 @@ public sealed class RenameTests
         Assert.Equal(TimeSpan.Zero, _waited);
     }
 
-    private void Repeat(Action rename) => Rename.Repeat(rename, pause => _waited += pause);
+    private void Repeat(Func<int> change) => BusyFile.Repeat(change, pause => _waited += pause);
 }
