@@ -2,7 +2,7 @@ using static FlameEdge.Live.Detecting.WindowFacts;
 
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>The one table of which windows the checks may learn from. docs/live.md prints it.</summary>
+/// <summary>The one table of which windows the checks may learn from. docs/detector-details.md prints it.</summary>
 internal static class LearningRule
 {
     /// <summary>True if a window with these facts may be learned.</summary>

@@ -10,7 +10,7 @@ public sealed class LearningRuleTests
     public void Each_cell_of_the_manual_is_that_of_the_rule()
     {
         WindowFacts[] columns = [WindowFacts.KnownFault, WindowFacts.Alarm, WindowFacts.LastingAlarm, WindowFacts.Gross];
-        var printed = File.ReadLines(Path.Combine(SharedData.RepositoryRoot, "docs", "live.md"))
+        var printed = File.ReadLines(Path.Combine(SharedData.RepositoryRoot, "docs", "detector-details.md"))
             .Select(static line => line.Split('|', StringSplitOptions.TrimEntries))
             .Where(static cells => cells is [_, _, "yes" or "no", ..]);
 
