@@ -1,6 +1,7 @@
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Losses;
 
-namespace FlameEdge.Onnx.Losses;
+namespace FlameEdge.Onnx.Tests.Golden;
 
 /// <summary>
 /// The distillation loss, averaged over rows: alpha T² KL(q ‖ p) + (1 - alpha) cross-entropy. Here p = softmax(logits / T), and q =
