@@ -164,9 +164,13 @@ internal sealed class RingLearner : IRingWork, IDisposable
             );
             result = result.With(score, _context.Description) with { Start = _start.Score };
         }
-        else if (_training.Loop is { } loop && await loop.ScoreAsync(outcome.Run, next.Memory, cancellationToken) is { } own)
+        else if (_training.Loop is { } loop)
         {
-            result = result.With(own, _context.Description);
+            _start.Take(_rounds.Count == 0 ? await loop.ScoreAsync(outcome.Run, _model.Memory, cancellationToken) : null);
+            if (await loop.ScoreAsync(outcome.Run, next.Memory, cancellationToken) is { } own)
+            {
+                result = result.With(own, _context.Description) with { Start = _start.Score };
+            }
         }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
@@ -205,7 +209,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
         }
 
         // Another member may have scored the last round on its own rows.
-        var start = _context.HasAllData || _context.Job.Evaluation is not null ? _start.Score : _rounds.LastOrDefault()?.Start;
+        var hasSameRows = _training.Loop is null && (_context.HasAllData || _context.Job.Evaluation is not null);
+        var start = hasSameRows ? _start.Score : _rounds.LastOrDefault()?.Start;
         var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault(), start) : [];
         var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, exporter);
         _context.Observer.JobEnded(

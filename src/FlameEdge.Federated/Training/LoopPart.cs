@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Training;
@@ -19,7 +20,9 @@ internal sealed class LoopPart(LocalModel local, LocalLoop loop, UpdateSender se
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
-            if (await loop.ScoreAsync(round.Terms.Run, round.Received[..Length], both.Token) is { } score)
+            // An aggregator that asks only for a score waits for an answer, also from a loop that has no score.
+            var none = round.Terms.ScoreOnly ? HeldScore.None(round.Terms.Run) : null;
+            if ((await loop.ScoreAsync(round.Terms.Run, round.Received[..Length], both.Token) ?? none) is { } score)
             {
                 await sender.SendAsync(round.Request.From, score.ToMessage(round.Number), both.Token);
             }

@@ -78,6 +78,23 @@ public class LoopEndTests
     }
 
     [Theory]
+    [InlineData(Flat, 0.5, true)]
+    [InlineData(Tree, 0.5, true)]
+    [InlineData(Hybrid, 0.5, true)]
+    [InlineData(Ring, 0.5, true)]
+    [InlineData(Flat, 0.88, false)]
+    public async Task A_run_that_ends_clearly_below_its_model_file_has_a_doubt(string topology, double accuracy, bool isDoubted)
+    {
+        using var job = new LineFit($"topology={topology}");
+        job.Options.Overrides["model.path"] = job.PathOf("good.safetensors");
+        new ArrayWeights(new Dictionary<string, float[]> { ["w"] = [-0.1f, -0.1f] }).Save(job.PathOf("good.safetensors"));
+
+        using var result = await RunAsync(job, (_, weight) => new() { ["rows"] = 50, ["accuracy"] = weight < 0 ? 0.9 : accuracy });
+
+        Assert.Equal(isDoubted, result.Doubts.Any(static doubt => doubt.StartsWith("the run ends worse", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData(2, 0)]
     [InlineData(4, 3)]
     public async Task Loops_that_stop_learning_get_a_doubt_and_warn_once_in_their_second_idle_round(int rounds, int warnings)
