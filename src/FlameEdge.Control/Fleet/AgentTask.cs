@@ -41,6 +41,11 @@ public sealed record AgentTask
     /// Why the agent gets no model of a job that it asks for, by the name that it uses. Missing from older controllers.
     /// </summary>
     public IReadOnlyDictionary<string, string>? RefusedModels { get; init; }
+
+    /// <summary>
+    /// Runs that have left the task because they have completed, each as <c>JOB.GENERATION</c>. Missing from older controllers.
+    /// </summary>
+    public IReadOnlyList<string>? Completed { get; init; }
 }
 
 /// <summary>The workers of a job on an agent.</summary>

@@ -167,6 +167,7 @@ public sealed class FleetJsonTests
                     Revision = 2,
                     IsDraining = true,
                     Remove = ["j.f"],
+                    Completed = ["j.e"],
                     Withdrawn = [Hash],
                     RefusedModels = new Dictionary<string, string> { ["k"] = "r" },
                     Models = new Dictionary<string, string> { ["j"] = Hash },
@@ -189,7 +190,8 @@ public sealed class FleetJsonTests
                 """{"epoch":1,"controller":"c","revision":2"""
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
                     + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
-                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}}""",
+                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}"""
+                    + ""","completed":["j.e"]}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
             {

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>A run of a job whose folder is still on some agents.</summary>
@@ -6,5 +8,9 @@ namespace FlameEdge.Control.Jobs.Keeping;
 /// <param name="IsUnwanted">True if they should delete it. Until then it waits for a later run with a model.</param>
 internal sealed record EndedRun(string Name, HashSet<string> Agents, bool IsUnwanted)
 {
+    /// <summary>True if it had completed when another run took its place.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCompleted { get; init; }
+
     public bool IsOf(string job) => Name.StartsWith($"{job}.", StringComparison.Ordinal);
 }

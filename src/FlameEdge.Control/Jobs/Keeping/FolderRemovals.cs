@@ -94,9 +94,9 @@ internal sealed class FolderRemovals(FleetView fleet)
             .Select(agent => record.Replaced.GetValueOrDefault(agent, agent));
 
     private void Add(JobRecord record, IEnumerable<string> agents, bool isUnwanted) =>
-        Add($"{record.Job}.{record.Generation}", agents, isUnwanted);
+        Add($"{record.Job}.{record.Generation}", agents, isUnwanted, record.Outcome == JobPhase.Completed);
 
-    private void Add(string name, IEnumerable<string> agents, bool isUnwanted)
+    private void Add(string name, IEnumerable<string> agents, bool isUnwanted, bool isCompleted = false)
     {
         if (Runs.FindLast(run => run.Name == name && run.IsUnwanted == isUnwanted) is { } known)
         {
@@ -104,7 +104,7 @@ internal sealed class FolderRemovals(FleetView fleet)
             return;
         }
 
-        Runs.Add(new(name, [.. agents], isUnwanted));
+        Runs.Add(new(name, [.. agents], isUnwanted) { IsCompleted = isCompleted });
         Runs.RemoveRange(0, Math.Max(0, Runs.Count - MaxRuns));
     }
 }

@@ -11,6 +11,9 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
     // Further folders follow when the agent has confirmed these.
     private const int MaxRemovals = 8;
 
+    // Completed runs pile up while an agent is away. The oldest stay, because it has worked on them.
+    private const int MaxCompleted = 8;
+
     // A full task still has room for these withdrawn versions of each model.
     private const int MinWithdrawn = 4;
 
@@ -34,13 +37,13 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
             }
 
             var known = _tasks.GetValueOrDefault(agent.Name, ([], 0));
-            if (Fit(task with { Revision = known.Revision + 1 }) is not var (next, json))
+            if (Fit(task with { Revision = known.Revision + 1, Completed = CompletedOn(agent, task) }) is not var (next, json))
             {
                 // Work from another controller has made the task too long. The agent keeps its current task.
                 continue;
             }
 
-            var body = FleetJson.Write(next with { Revision = 0 }, FleetJson.Default.AgentTask);
+            var body = FleetJson.Write(next with { Revision = 0, Completed = null }, FleetJson.Default.AgentTask);
             if (agent.SentTask is null || !known.Body.AsSpan().SequenceEqual(body))
             {
                 _tasks[agent.Name] = (body, next.Revision);
@@ -74,6 +77,26 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         return core.Offers.AddTo(task, agent);
     }
 
+    // A worker is also done when its job has failed, so only the controller knows. An agent that is away may skip tasks.
+    private List<string>? CompletedOn(SeenAgent agent, AgentTask next)
+    {
+        var completed = (agent.SentTask?.Jobs.Select(RunOf) ?? agent.Runs)
+            .Except(next.Jobs.Select(RunOf))
+            .Where(IsCompleted)
+            .Select(static run => $"{run}")
+            .Union(agent.ConfirmedTask is null ? agent.SentTask?.Completed ?? [] : [], StringComparer.Ordinal)
+            .TakeLast(MaxCompleted)
+            .ToList();
+        return completed.Count > 0 ? completed : null;
+
+        static RunName RunOf(TaskJob job) => new(job.Job, job.Generation);
+    }
+
+    private bool IsCompleted(RunName run) =>
+        core.Lives.GetValueOrDefault(run.Job)?.Record is { } record && record.Generation == run.Generation
+            ? record.Outcome == JobPhase.Completed
+            : core.Removals.Runs.Exists(ended => ended.IsCompleted && ended.Name == $"{run}");
+
     // An empty task makes a released agent delete all its jobs. So it goes only to an agent whose work this controller knows.
     private bool NeedsFirst(SeenAgent agent, AgentTask task) =>
         task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null }
@@ -87,6 +110,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
     {
         var json = FleetJson.Write(task, FleetJson.Default.AgentTask);
         return json.Length <= core.LargestTask ? (task, json)
+            : task.Completed is not null ? Fit(task with { Completed = null })
             : task.Withdrawn is { } left && left.Count > MinWithdrawn * (task.Models?.Count ?? 0)
                 ? Fit(task with { Withdrawn = [.. left.SkipLast(1)] })
             : task.RefusedModels is not null ? Fit(task with { RefusedModels = null })

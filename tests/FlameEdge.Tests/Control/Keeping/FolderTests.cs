@@ -60,6 +60,35 @@ public sealed class FolderTests : IAsyncLifetime
         Assert.Single(device.Disk.Deleted);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Each_agent_logs_once_that_a_run_has_completed(int runs)
+    {
+        for (var run = 0; run < runs; run++)
+        {
+            _fleet.Run(SimulatedJobs.Flat(2));
+        }
+
+        _fleet.PassUntil(() => Logged("Job rooms has completed") == 3 * runs);
+        await _fleet.Devices[0].StopAsync();
+        await _fleet.Devices[0].SwitchOnAsync();
+        _fleet.Pass(SimulatedFleet.Step);
+
+        Assert.Equal((3 * runs, 0), (Logged("Job rooms has completed"), Logged("no longer runs")));
+    }
+
+    [Fact]
+    public void No_agent_logs_that_a_stopped_job_has_completed()
+    {
+        _fleet.Run(SimulatedJobs.Flat(100), JobPhase.Running);
+
+        _fleet.Ask("stopped");
+
+        _fleet.PassUntil(() => Logged("no longer runs job rooms") == 3);
+        Assert.Equal(0, Logged("has completed"));
+    }
+
     [Fact]
     public async Task A_renamed_gateway_keeps_its_site()
     {
@@ -211,4 +240,6 @@ public sealed class FolderTests : IAsyncLifetime
         Assert.Equal(works, device.IsWorking);
         Assert.Equal(deleted, _fleet.Log.Warnings.Count(static line => line.Contains("work needs room", StringComparison.Ordinal)));
     }
+
+    private int Logged(string text) => _fleet.Log.Lines.Count(line => line.Contains(text, StringComparison.Ordinal));
 }

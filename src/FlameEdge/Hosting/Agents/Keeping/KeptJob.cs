@@ -15,5 +15,8 @@ internal sealed record KeptJob(string Job, string Generation)
     /// <summary>True if the controller that began it has begun a later run. Otherwise that controller may return and go on.</summary>
     public bool IsReplaced { get; init; }
 
+    /// <summary>True if the controller has reported that the run has completed.</summary>
+    public bool IsCompleted { get; init; }
+
     public JobKey Key() => new(new(Job), Generation);
 }

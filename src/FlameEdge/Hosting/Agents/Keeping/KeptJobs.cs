@@ -37,6 +37,8 @@ internal sealed partial class KeptJobs(AgentCore core)
 
     private IJobFolders Folders => core.Setup.Folders;
 
+    private IEnumerable<JobKey> Completed => _known.Where(static job => job.IsCompleted).Select(static job => job.Key());
+
     public async Task LoadAsync(CancellationToken cancellationToken)
     {
         _known = MemoryJson.Default.ListKeptJob.TryRead(await core.Setup.State.ReadAsync(AgentMemory.Collection, Key, cancellationToken))
@@ -98,8 +100,14 @@ internal sealed partial class KeptJobs(AgentCore core)
             select job with
             {
                 IsUnwanted = !isListed && (job.IsUnwanted || task.Remove?.Contains($"{job.Key()}") == true),
+                IsCompleted = !isListed && (job.IsCompleted || task.Completed?.Contains($"{job.Key()}") == true),
             };
+        var reported = Completed.ToList();
         await StoreAsync([.. marked], cancellationToken);
+        foreach (var key in Completed.Except(reported))
+        {
+            LogCompleted(key.Job.Value, key);
+        }
     }
 
     public async Task NoteLearnedAsync(JobKey key, CancellationToken cancellationToken)
@@ -177,7 +185,7 @@ internal sealed partial class KeptJobs(AgentCore core)
     private void Report()
     {
         List<JobKey> now = [.. Idle().Select(static job => job.Key())];
-        foreach (var key in now.Except(SetAside))
+        foreach (var key in now.Except(SetAside).Except(Completed))
         {
             LogSetAside(key.Job.Value, key);
         }
@@ -226,7 +234,10 @@ internal sealed partial class KeptJobs(AgentCore core)
         }
     }
 
-    [LoggerMessage(LogLevel.Information, "The task does not list job {Job}. It is stopped, and its state is set aside in jobs/{Folder}.")]
+    [LoggerMessage(LogLevel.Information, "Job {Job} has completed. Its state is in jobs/{Folder}.")]
+    private partial void LogCompleted(string job, JobKey folder);
+
+    [LoggerMessage(LogLevel.Information, "The controller no longer runs job {Job} here. Its state is set aside in jobs/{Folder}.")]
     private partial void LogSetAside(string job, JobKey folder);
 
     [LoggerMessage(LogLevel.Information, "jobs/{Folder} is deleted: an operator has asked for that, or a later run has stored its model.")]
