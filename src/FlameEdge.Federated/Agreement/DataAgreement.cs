@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using FlameEdge.Channels;
 using FlameEdge.Data;
 using FlameEdge.Diagnostics;
@@ -27,10 +28,14 @@ internal sealed partial class DataAgreement(
     ILogger logger
 ) : IAsyncDisposable
 {
+    /// <summary>The event name of a logged warning about data.</summary>
+    public const string WarningEvent = "DataWarning";
+
     private static readonly Dictionary<string, string> s_noRefusals = new(StringComparer.Ordinal);
     private readonly Dictionary<ChannelName, IChannel> _agreed = new(channels);
     private readonly DescriptionStore _store = new(state, worker.Id.Value);
     private readonly CommonScale _scale = new(plan, datasets);
+    private readonly ConcurrentDictionary<string, bool> _warned = new(StringComparer.Ordinal);
     private GroupReports? _group;
     private DescriptionRequest? _request;
     private SourceReport? _own;
@@ -108,11 +113,7 @@ internal sealed partial class DataAgreement(
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         var loaded = await _scale.LoadAsync(dataset, Description, cancellationToken);
-        foreach (var warning in loaded.Warnings)
-        {
-            LogData(logger, warning);
-        }
-
+        WarnOnce(loaded.Warnings);
         return loaded.Rows;
     }
 
@@ -269,11 +270,7 @@ internal sealed partial class DataAgreement(
         var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(_group.Rules).Report)], areAll);
         var description = await ContinueAsync(merged.Description, reports, cancellationToken);
         var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
-        foreach (var warning in merged.Warnings.Append(unknown).Append(unscaled).OfType<string>())
-        {
-            LogData(logger, warning);
-        }
-
+        WarnOnce(merged.Warnings.Append(unknown).Append(unscaled).OfType<string>());
         return new(DescriptionText.Write(description), merged.Refused);
     }
 
@@ -376,7 +373,16 @@ internal sealed partial class DataAgreement(
         Description = DescriptionText.ReadDescription(answer.Description);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Line}")]
+    // The report on a file, its learned rows and its held-out rows all bring the same warnings.
+    private void WarnOnce(IEnumerable<string> warnings)
+    {
+        foreach (var warning in warnings.Where(warning => _warned.TryAdd(warning, true)))
+        {
+            LogData(logger, warning);
+        }
+    }
+
+    [LoggerMessage(EventName = WarningEvent, Level = LogLevel.Warning, Message = "{Line}")]
     private static partial void LogData(ILogger logger, string line);
 
     [LoggerMessage(

@@ -43,11 +43,15 @@ internal sealed partial class AgentJob : IAsyncDisposable
         Key = key;
         _entry = new TaskEntry(job, controller);
         _logger = core.Setup.Loggers.CreateLogger<AgentJob>();
+        Warnings = new(_logger);
         _running = RunAsync(before);
     }
 
     /// <summary>The job and its submission.</summary>
     public JobKey Key { get; }
+
+    /// <summary>The warnings about data that its workers have given.</summary>
+    public DataWarnings Warnings { get; }
 
     /// <summary>The status of each worker.</summary>
     public IReadOnlyList<WorkReport> Reports

@@ -203,7 +203,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             await TakeCheckpointAsync(started);
             var start = await StartOfAsync(started, plan);
             await (ReportsLearning(plan) ? _deaths.BeginAsync(started) : Task.CompletedTask);
-            await using var log = new WorkerLog(_core, _job.Key.Job, Id);
+            await using var log = new WorkerLog(_core, _job.Key.Job, Id, _job.Warnings);
             await using var watch = new RunWatch(_core, _job, this, plan, _state, log);
             _handover = watch.Handover;
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
@@ -378,7 +378,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Roles = _core.Setup.Roles,
             Engines = _core.Setup.Engines,
             LoadAsync = (spec, token) => shared.GuardAsync(() => _core.Setup.LoadAsync(data.Resolve(spec), token)),
-            Datasets = _core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
+            Datasets = _core.Setup.Datasets is { } datasets
+                ? new DeviceDatasets(datasets, data, shared, _job.Warnings) { Lacks = LacksData }
+                : null,
             Lacks = Lacks,
             LearnedAsync = LearnedAsync,
             Knows = known => SetReport(_report with { Known = known }),

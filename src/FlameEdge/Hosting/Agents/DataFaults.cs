@@ -1,6 +1,5 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
@@ -32,28 +31,6 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
         }
     }
 
-    /// <summary>The rows with warnings that may be logged and sent.</summary>
-    public DescribedRows Shared(DescribedRows rows)
-    {
-        foreach (var whole in rows.Warnings.Except(rows.WarningsForOthers, StringComparer.Ordinal))
-        {
-            LogWhole(whole);
-        }
-
-        return rows with
-        {
-            Warnings = Named(rows.WarningsForOthers),
-        };
-    }
-
-    /// <summary>The report as it may be sent.</summary>
-    public DataReport Shared(DataReport report) =>
-        report with
-        {
-            Source = access.Named(report.Source),
-            Warnings = Named(report.WarningsForOthers),
-        };
-
     /// <summary>Why a worker has failed, for other machines.</summary>
     public string ReasonOf(Exception error) =>
         error switch
@@ -70,8 +47,6 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
         error.InnerException is FileNotFoundException or DirectoryNotFoundException or RefusedFileException
             ? access.Named(error.Message)
             : $"the model file '{access.Named(path)}' cannot be used in this job; the log of the gateway says why";
-
-    private string[] Named(IEnumerable<string> texts) => [.. texts.Select(access.Named)];
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Fault}")]
     private partial void LogWhole(string fault);

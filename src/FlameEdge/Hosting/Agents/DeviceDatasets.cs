@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Reads a job's datasets on one agent. Its reports and errors are safe to log and send.</summary>
-internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults)
+internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults, DataWarnings warnings)
     : IDescribedDatasets,
         IFollowedDatasets
 {
@@ -51,18 +51,39 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
                 }
             }
 
-            return await survey is { } report ? faults.Shared(report) : null;
+            return await survey is { } report ? Shared(report) : null;
         });
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        faults.GuardAsync(async () => faults.Shared(await datasets.LoadAsync(access.Resolve(dataset), description, cancellationToken)));
+        faults.GuardAsync(async () => Shared(await datasets.LoadAsync(access.Resolve(dataset), description, cancellationToken)));
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
         faults.GuardAsync(() =>
             datasets.CompleteAsync(dataset.Source is null ? dataset : access.Resolve(dataset), description, cancellationToken)
         );
+
+    private DataReport Shared(DataReport report) =>
+        report with
+        {
+            Source = access.Named(report.Source),
+            Warnings = Shared(report.WarningsForOthers, report.Warnings),
+        };
+
+    private DescribedRows Shared(DescribedRows rows)
+    {
+        var shared = Shared(rows.WarningsForOthers, rows.Warnings);
+        shared.ForEach(warnings.Log);
+        return rows with { Warnings = shared };
+    }
+
+    private List<string> Shared(IEnumerable<string> forOthers, IEnumerable<string> whole)
+    {
+        List<string> shared = [.. forOthers.Select(access.Named)];
+        warnings.Note(shared, whole.Select(access.Named));
+        return shared;
+    }
 
     private IFollowedDatasets Followed(DatasetSpec dataset) =>
         datasets as IFollowedDatasets

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -24,11 +25,13 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
     private readonly AgentCore _core;
     private readonly BulletinTopic _topic;
     private readonly WorkerId _worker;
+    private readonly DataWarnings _warnings;
     private readonly Task _pump;
     private int _dropped;
 
-    public WorkerLog(AgentCore core, JobId job, WorkerId worker)
+    public WorkerLog(AgentCore core, JobId job, WorkerId worker, DataWarnings warnings)
     {
+        _warnings = warnings;
         _core = core;
         _worker = worker;
         _topic = BulletinTopic.OfJob(job, core.Agent, BulletinKind.Event);
@@ -90,6 +93,15 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         _stopping.Dispose();
     }
 
+    private void WarnOfData(string warning)
+    {
+        _warnings.Log(warning);
+        if (_warnings.TryClaim(warning))
+        {
+            Enqueue(LogLevel.Warning, warning);
+        }
+    }
+
     // Sends the waiting lines once a second. Lines that find the queue full are dropped.
     private async Task PumpAsync()
     {
@@ -141,6 +153,12 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
             Func<TState, Exception?, string> formatter
         )
         {
+            if (eventId.Name == DataAgreement.WarningEvent)
+            {
+                log.WarnOfData(formatter(state, exception));
+                return;
+            }
+
             if (logLevel >= LogLevel.Warning)
             {
                 log.Enqueue(logLevel, formatter(state, exception));

@@ -59,6 +59,9 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>Models of jobs that the device uses on live data; null for none.</summary>
     public JobModels? Models { get; set; }
 
+    /// <summary>Programs in place of those that only wait.</summary>
+    public RoleCatalog? Roles { get; set; }
+
     public bool IsStopWanted { get; set; } = true;
 
     public TestLog Log { get; } = new();
@@ -108,7 +111,7 @@ internal sealed class AgentBench : IAsyncDisposable
                 OpenBackends = () => [new MemoryChannelBackend(Hub)],
                 State = State,
                 Folders = Folders,
-                Roles = new RoleCatalog().Add("trainer", Runs.Create).Add("aggregator", Runs.Create),
+                Roles = Roles ?? new RoleCatalog().Add("trainer", Runs.Create).Add("aggregator", Runs.Create),
                 Engines = [new SoftmaxEngine()],
                 LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
                 Datasets = Datasets,

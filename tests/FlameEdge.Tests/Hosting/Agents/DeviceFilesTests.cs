@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
+using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
@@ -60,6 +61,29 @@ public sealed class DeviceFilesTests : IAsyncLifetime
             Encoding.UTF8.GetString(notice.Json.Span).Contains(Secret, StringComparison.Ordinal)
         );
         Assert.Equal(isQuoted, _bench.Log.Lines.Any(line => line.Contains(Secret, StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_warning_about_a_line_is_logged_once_with_the_cell_and_published_once_without_it()
+    {
+        _bench.Roles = StandardRoles.Catalog();
+        var rows = Enumerable.Range(0, 100).Select(static row => $"{row},{row % 7},{(row % 2 == 0 ? "ok" : "worn")}");
+        await File.WriteAllLinesAsync(_bench.Data["rows.csv"], ["x,z,y", .. rows, $"1,{Secret},ok"], TestContext.Current.CancellationToken);
+        var document = await _bench.ServeAsync(
+            dataset: """{ "name": "d", "path": "rows.csv", "label": "y", "holdOut": "20%", "standardize": "pooled" }"""
+        );
+        await _bench.StartAsync();
+        await _bench.TaskAsync(1, AgentBench.Job(document));
+
+        await _bench.UntilAsync(() => _bench.Report("trainer_0")?.Phase is WorkPhase.Done or WorkPhase.Failed, "it has not ended");
+
+        Assert.True(_bench.Is("trainer_0", WorkPhase.Done), _bench.Log.ToString());
+        await _bench.UntilAsync(() => Published().Any(NamesLine), "nothing is published");
+        Assert.Contains(Secret, Assert.Single(_bench.Log.Lines, NamesLine), StringComparison.Ordinal);
+        Assert.DoesNotContain(Secret, Assert.Single(Published(), NamesLine), StringComparison.Ordinal);
+
+        IEnumerable<string> Published() => _bench.Board.Posted.Select(static notice => Encoding.UTF8.GetString(notice.Json.Span));
+        static bool NamesLine(string text) => text.Contains("rows.csv:102", StringComparison.Ordinal);
     }
 
     [Theory]
