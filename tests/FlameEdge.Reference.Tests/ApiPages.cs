@@ -10,6 +10,7 @@ using FlameEdge.Federated;
 using FlameEdge.Hosting;
 using FlameEdge.LiteDb;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
 using FlameEdge.Onnx;
 using FlameEdge.Rounds;
@@ -18,6 +19,7 @@ using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Torch;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.Reference.Tests;
 
@@ -26,6 +28,9 @@ namespace FlameEdge.Reference.Tests;
 /// </summary>
 internal static class ApiPages
 {
+    private const string Infrastructure =
+        "Types that are marked as *infrastructure* connect the parts of FlameEdge. Most programs never name them.";
+
     // What programs begin with; the other namespaces follow by name.
     private static readonly string[] s_first =
     [
@@ -49,6 +54,7 @@ internal static class ApiPages
             [typeof(RoleCatalog), typeof(IRole), typeof(RoleContext), typeof(Step), typeof(Chain), typeof(SynchronousTrainer)]
         ),
         ("bring rows of your own", [typeof(Dataset), typeof(IBatchSource)]),
+        ("train with a loop of your own", [typeof(OwnTrainer), typeof(TrainerSite), typeof(TrainerRound), typeof(IWeights)]),
         ("train with an engine of your own", [typeof(IEngine), typeof(ITrainer)]),
         ("read and post messages of a fleet", [typeof(IBulletin), typeof(BulletinTopic), typeof(JobStatus), typeof(AgentState)]),
     ];
@@ -72,14 +78,29 @@ internal static class ApiPages
 
     private static Assembly Core => typeof(JobRunner).Assembly;
 
+    private static HashSet<Type> ForUsers { get; } = FindForUsers();
+
     /// <summary>The start page.</summary>
     public static string WriteIndex()
     {
         var page = new Markdown("Types and members for C#", "the XML comments in src");
+        page.Paragraph("[csharp.md](../../csharp.md) shows how to use FlameEdge in a program.");
+        page.Heading(2, "Types to begin with");
+        page.Paragraph("The guides and samples use these types.");
+        foreach (var (package, assembly) in Packages.Where(static package => TypesOf(package.Value).Any(ForUsers.Contains)))
+        {
+            page.Heading(3, $"In the package {package}");
+            var rows =
+                from type in TypesOf(assembly).Where(ForUsers.Contains)
+                let file = assembly == Core ? PartOf(type.Namespace!) : package // Ours have a namespace.
+                select (string[])[$"[{NameOf(type)}]({file}.md{Markdown.Anchor(NameOf(type))})", FirstSentence(ApiType.Summary(type))];
+            page.Table(["type", "what it is"], [.. rows]);
+        }
+
+        page.Heading(2, "All types");
         page.Paragraph(
-            "[csharp.md](../../csharp.md) shows how to use FlameEdge in a program. These pages list all public types of each "
-                + "package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and "
-                + "`FlameEdge.LiteDb`."
+            $"These pages list all public types of each package. {Infrastructure} The package `FlameEdge` also brings "
+                + "`FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and `FlameEdge.LiteDb`."
         );
         page.Table(
             ["package", "what it is for"],
@@ -115,18 +136,17 @@ internal static class ApiPages
             ); // Ours have a namespace.
         }
 
+        page.Paragraph(Infrastructure);
         page.Table(
-            ["namespace", "types"],
+            ["namespace", "types to begin with", "infrastructure"],
             [
                 .. Namespaces(assembly)
                     .Select(group =>
                         (string[])
                             [
                                 $"[{group.Key}]({(isCore ? $"{PartOf(group.Key)}.md" : string.Empty)}{Markdown.Anchor(group.Key)})",
-                                string.Join(
-                                    ", ",
-                                    group.Select(static type => type.Name.Split('`')[0]).Distinct().Order(StringComparer.Ordinal)
-                                ),
+                                NamesOf(group.Where(ForUsers.Contains)),
+                                NamesOf(group.Except(ForUsers)),
                             ]
                     ),
             ]
@@ -139,10 +159,32 @@ internal static class ApiPages
     public static string WritePart(string part)
     {
         var page = new Markdown(part, "the XML comments in src");
-        page.Paragraph("A part of [FlameEdge.Core](FlameEdge.Core.md).");
+        page.Paragraph($"A part of [FlameEdge.Core](FlameEdge.Core.md). {Infrastructure}");
         AddTypes(page, Namespaces(Core).Where(group => PartOf(group.Key) == part));
         return page.ToString();
     }
+
+    private static HashSet<Type> FindForUsers()
+    {
+        var all = Packages.Values.SelectMany(TypesOf).ToLookup(NameOf, StringComparer.Ordinal);
+        var named = NamedTypes.Read().SelectMany(name => all[name]);
+
+        // Guides reach results and extension methods without a type's name.
+        var unnamed = TypesOf(Packages["FlameEdge"])
+            .Where(static type => type.Namespace == "FlameEdge" || type == typeof(FlameEdgeServices));
+        return [.. named, .. unnamed, .. s_tasks.SelectMany(static task => task.Types)];
+    }
+
+    private static IEnumerable<Type> TypesOf(Assembly assembly) =>
+        Namespaces(assembly).SelectMany(static group => group.OrderBy(static type => type.Name, StringComparer.Ordinal));
+
+    private static string NameOf(Type type) => type.Name.Split('`')[0];
+
+    private static string NamesOf(IEnumerable<Type> types) =>
+        string.Join(", ", types.Select(NameOf).Distinct().Order(StringComparer.Ordinal));
+
+    private static string FirstSentence(string text) =>
+        text.IndexOf(". ", StringComparison.Ordinal) is > 0 and var at ? text[..(at + 1)] : text;
 
     private static IReadOnlyList<IGrouping<string, Type>> Namespaces(Assembly assembly) =>
         [
@@ -162,10 +204,10 @@ internal static class ApiPages
         foreach (var group in namespaces)
         {
             page.Heading(2, group.Key);
-            foreach (var type in group.OrderBy(static type => type.Name, StringComparer.Ordinal))
+            foreach (var type in group.OrderByDescending(ForUsers.Contains).ThenBy(static type => type.Name, StringComparer.Ordinal))
             {
-                page.Heading(3, type.Name.Split('`')[0]);
-                page.Paragraph(ApiType.Summary(type));
+                page.Heading(3, NameOf(type));
+                page.Paragraph(ForUsers.Contains(type) ? ApiType.Summary(type) : $"*Infrastructure.* {ApiType.Summary(type)}".TrimEnd());
                 page.Code("csharp", ApiType.Write(type));
             }
         }

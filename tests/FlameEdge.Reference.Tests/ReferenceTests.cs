@@ -45,6 +45,14 @@ public class ReferenceTests
         );
     }
 
+    [Fact]
+    public void A_guide_names_a_type_only_in_its_code()
+    {
+        const string Page = "Prose, `One.Member`\n```sh\nShell\n```\n```csharp\nnew Two { Key = \"Text\" }; // Comment\n```";
+
+        Assert.Equal(["One", "Two"], NamedTypes.InPage(Page));
+    }
+
     [Theory]
     [MemberData(nameof(Pages))]
     public void The_page_is_what_the_programs_have(string page)
