@@ -27,6 +27,25 @@ public sealed class ConfigurationTests : IDisposable
         Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"]));
     }
 
+    [Theory]
+    [InlineData("FLAMEEDGE_BROKER", 1)]
+    [InlineData("FLAMEEDGE_BROKER FLAMEEDGE_AGENT_BROKER__URL", 0)]
+    [InlineData("OTHER", 0)]
+    public void An_agent_with_its_default_broker_warns_about_the_variable_of_the_tool(string names, int count)
+    {
+        var sources = new ConfigSources
+        {
+            File = _folder["agent.json"],
+            Content = [.. "{}"u8],
+            Environment = names.Split(' ').Select(static name => KeyValuePair.Create(name, "mqtt://plant")),
+        };
+
+        var warnings = sources.UnusedBy(sources.Read()).ToList();
+
+        Assert.Equal(count, warnings.Count);
+        Assert.All(warnings, static line => Assert.Matches("FLAMEEDGE_BROKER.*mqtt://localhost:1883.*--broker", line));
+    }
+
     [Fact]
     public void Each_layer_stands_above_the_one_before_and_says_where_its_value_stands()
     {

@@ -36,8 +36,17 @@ internal sealed record ConfigSources
     }
 
     /// <summary>A warning for each file or setting that exists, but that the agent does not use.</summary>
-    public IEnumerable<string> UnusedBy(AgentConfiguration configuration) =>
-        DefaultPlaces.Here.UnusedAt(DefaultPlaces.Unix, File is not null, configuration.Values.ContainsKey("state"));
+    public IEnumerable<string> UnusedBy(AgentConfiguration configuration)
+    {
+        var files = DefaultPlaces.Here.UnusedAt(DefaultPlaces.Unix, File is not null, configuration.Values.ContainsKey("state"));
+        var hasToolBroker = Environment.Any(static variable => variable is { Key: "FLAMEEDGE_BROKER", Value.Length: > 0 });
+        return hasToolBroker && !configuration.Values.ContainsKey("broker.url")
+            ? files.Append(
+                $"an agent does not read FLAMEEDGE_BROKER, so it takes its default broker {configuration.Settings.Broker.Url}. "
+                    + "To name another, add --broker, or set FLAMEEDGE_AGENT_BROKER__URL"
+            )
+            : files;
+    }
 
     /// <summary>The layers of a file and of the files in its drop-in folder.</summary>
     public static IReadOnlyList<ConfigLayer> LayersOf(string file, bool mayBeMissing = false, byte[]? content = null)
