@@ -66,13 +66,15 @@ internal static class ConnectFault
             };
         }
 
+        // A reset can overtake the alert of a broker that refuses the handshake.
+        var isReset = options.IsTls && Innermost(cause) is SocketException { SocketErrorCode: SocketError.ConnectionReset };
         var addresses = string.Join(" or ", options.Brokers.Addresses.Select(BrokerAddress.NameOf));
         return new ChannelException(
             $"cannot reach the broker at {addresses} within {options.StartTimeout.TotalSeconds:0.#} s ({ReasonOf(cause)}); "
                 + (
-                    isListening
-                        ? "its port is open, so check that an MQTT broker listens there, and that neither machine is overloaded"
-                        : "check that it runs, its address and the firewall"
+                    isListening ? "its port is open, so check that an MQTT broker listens there, and that neither machine is overloaded"
+                    : isReset ? HandshakeAdvice(options)
+                    : "check that it runs, its address and the firewall"
                 ),
             cause
         )
@@ -118,18 +120,19 @@ internal static class ConnectFault
         };
 
     // In TLS 1.2, which Windows 10 uses, a broker refuses a client within the handshake. Its alert seldom names the cause.
-    private static CredentialsException InHandshake(Exception exception, MqttOptions options)
-    {
-        var question = options.CertificateFile is { } file ? $"trusts the certificate {file}" : "asks for a certificate";
-        return new(
+    private static CredentialsException InHandshake(Exception exception, MqttOptions options) =>
+        new(
             $"the TLS handshake with the broker at {options.Host}:{options.Port} has failed ({ReasonOf(exception)}); "
-                + $"check whether it {question}, and whether this port has a TLS version that this system knows",
+                + HandshakeAdvice(options),
             exception
         )
         {
             IsCertain = false,
         };
-    }
+
+    private static string HandshakeAdvice(MqttOptions options) =>
+        $"check whether it {(options.CertificateFile is { } file ? $"trusts the certificate {file}" : "asks for a certificate")}, "
+        + "and whether this port has a TLS version that this system knows";
 
     private static Exception Innermost(Exception exception)
     {

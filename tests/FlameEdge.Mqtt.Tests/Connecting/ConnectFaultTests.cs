@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Authentication;
 
 namespace FlameEdge.Mqtt.Tests.Connecting;
@@ -54,6 +55,16 @@ public sealed class ConnectFaultTests
         Assert.NotNull(fault);
         Assert.False(fault.IsCertain);
         Assert.Contains($"has failed (Bad message); check whether it {question}", fault.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("mqtts://plant", "asks for a certificate")]
+    [InlineData("mqtt://plant", "firewall")]
+    public void A_reset_may_be_a_refused_handshake(string broker, string advice)
+    {
+        var fault = ConnectFault.Unreachable(new SocketException((int)SocketError.ConnectionReset), new() { Broker = new(broker) });
+
+        Assert.Contains(advice, fault.Message, StringComparison.Ordinal);
     }
 
     private static MqttOptions OptionsOf(bool isCluster) =>
