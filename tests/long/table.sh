@@ -52,6 +52,7 @@ service-guest       service    weekly       The packages under systemd in a gues
 steady-pauses       steady     weekly       The tests with sockets and processes, with random pauses of up to 3 s and beside busy loops
 stock-networks      learning   weekly       Ten networks of torchvision and torch.nn learn, repeat their bits, and predict as in PyTorch
 takeovers           kills      weekly       Kills the active controller and the aggregator, and lets a standby take over
+windows             windows    weekly       The packed tool and the agent for Windows under Wine: names, open files, own loops, the demo
 agent-figures       fleet      measurement  Size, start time and memory of the native agent
 algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
 attack-figures      learning   measurement  Hostile trainers against every robust rule

@@ -22,7 +22,7 @@ release=(
   gcc-arm-none-eabi=arm-none-eabi-gcc libnewlib-arm-none-eabi=/usr/lib/arm-none-eabi/newlib qemu-system-arm
   gcc-aarch64-linux-gnu=aarch64-linux-gnu-gcc libc6-dev-arm64-cross=/usr/aarch64-linux-gnu/include/stdio.h qemu-user=qemu-aarch64
   mmdebstrap qemu-system-x86=qemu-system-x86_64 lintian e2fsprogs=mkfs.ext4 buildah bubblewrap=bwrap systemd=systemd-analyze
-  "pytorch=$PWD/artifacts/pytorch/bin/python"
+  "pytorch=$PWD/artifacts/pytorch/bin/python" wine wine64=/usr/lib/wine/wine64 "windows=$PWD/artifacts/windows/dotnet/dotnet.exe"
 )
 
 has() {
@@ -42,7 +42,7 @@ missing() {
 
 install_packages() {
   local packages guard=/usr/sbin/policy-rc.d
-  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy|ruff|pytorch')
+  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy|ruff|pytorch|windows')
   [ ${#packages[@]} != 0 ] && has apt-get || return 0
   echo "Installing with apt-get: ${packages[*]}"
   as_root=()
@@ -93,7 +93,8 @@ install_packages
 install_from_conda ntfy
 install_from_conda ruff
 install_from_conda pytorch 'pytorch=2.10=cpu*' keras onnx onnxruntime pillow scikit-learn safetensors torchvision
-case $(missing | sed -E 's/^(ntfy|ruff|pytorch)$/optional/' | sort -u | xargs) in
+CONDA_OVERRIDE_WIN=10 install_from_conda windows dotnet-aspnetcore=10 python numpy --platform win-64 --no-pyc
+case $(missing | sed -E 's/^(ntfy|ruff|pytorch|windows)$/optional/' | sort -u | xargs) in
   '') echo "All programs for ./test $group are installed." ;;
   optional)
     echo "The checks with these programs are skipped: $(missing | xargs). Install them, or install micromamba and run ./test setup again."
