@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import contextlib
 import gc
+import io
 import json
 import math
 import numbers
@@ -402,7 +403,9 @@ def _connect() -> IO[bytes]:
             "flameedge.rounds runs once, in a script that FlameEdge has started: flame-edge run job.yaml --trainer 'NAME=python3 train.py'"
         )
     if sys.platform == "win32":
-        return open(path, "r+b")
+        # A buffered file for both directions must be seekable, which a pipe is not.
+        raw = io.FileIO(path, "r+")
+        return cast(IO[bytes], io.BufferedRWPair(raw, raw))
     with socket.socket(socket.AF_UNIX) as link:
         link.connect(path)
         return cast(IO[bytes], link.makefile("rwb"))
