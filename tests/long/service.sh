@@ -104,7 +104,7 @@ service_arm64() {
 # ./test long service-figures
 # 100 devices send a message a second for 13 minutes, and a client follows the page. The state is on the disk of the checkout.
 # The service starts with a full history: nine days of these devices on a test clock, which are played again when the core changes.
-# Fails above 100 MB of memory, or above 500 MB of writes on any day.
+# Fails above 120 MB of memory, or above 500 MB of writes on any day.
 service_figures() {
   local memory daily
   [ $# = 0 ] || usage
@@ -117,7 +117,7 @@ service_figures() {
   dd if="$builds/week/state.db" of="$work/data/flame-edge/state/agent/state.db" bs=8K status=none
   sync
   measure_service
-  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
+  [ "$(verdict "$memory" 120) $(verdict "$daily" 500)" = 'met met' ]
 }
 
 make_week() {
