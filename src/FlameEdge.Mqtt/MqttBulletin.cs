@@ -22,6 +22,8 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     private readonly List<Watcher> _watchers = [];
     private readonly ConcurrentDictionary<BulletinTopic, ReadOnlyMemory<byte>> _signed = [];
 
+    public string Session => session.SessionId;
+
     public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
     {
         json = NoticeTime.AddTo(topic, json, time.GetUtcNow());

@@ -14,6 +14,9 @@ public sealed record AgentBirth
     /// <summary>Random name of this run.</summary>
     public string? Session { get; init; }
 
+    /// <summary>The <c>session</c> that this run has in its <c>alive</c> message. Missing before 0.4.0.</summary>
+    public string? AliveSession { get; init; }
+
     /// <summary>Program and version, such as <c>flame-edge-agent 0.1.0 (linux-x64, native)</c>.</summary>
     public required string Version { get; init; }
 

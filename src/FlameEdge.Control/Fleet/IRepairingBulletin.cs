@@ -5,6 +5,9 @@ namespace FlameEdge.Control.Fleet;
 /// <summary>A bulletin at a broker, which can lose retained messages or keep old ones.</summary>
 internal interface IRepairingBulletin
 {
+    /// <summary>The session in this program's life sign.</summary>
+    string Session { get; }
+
     /// <summary>Publishes this program's life sign again.</summary>
     void RepeatAlive();
 

@@ -22,7 +22,9 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
 
     /// <summary>True if the controller lacks a message that an agent with heartbeats must have published.</summary>
     public static bool IsUnknown(SeenAgent? agent) =>
-        agent is not { IsUp: true, Birth: not null, State: not null, Lag.Shown.State: AliveNote.Online };
+        agent is not { IsUp: true, Birth: { } birth, State: not null, Lag.Shown: { State: AliveNote.Online } sign }
+        // If the broker has lost both the will and the next life sign, the sign of an earlier run still says "online".
+        || (birth.AliveSession ?? sign.Session) != sign.Session;
 
     /// <summary>Compares a heartbeat with what the controller has sent and received.</summary>
     public void TakeHeartbeat(SeenAgent agent, ReadOnlySpan<byte> json, TimeSpan now)

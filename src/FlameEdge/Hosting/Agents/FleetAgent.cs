@@ -92,6 +92,7 @@ public sealed partial class FleetAgent : IDisposable
         {
             Incarnation = _core.Incarnation,
             Session = _session,
+            AliveSession = (_setup.Bulletin as IRepairingBulletin)?.Session,
             Supports =
             [
                 DatasetNames.Support,

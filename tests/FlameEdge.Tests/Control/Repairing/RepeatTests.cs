@@ -117,6 +117,23 @@ public sealed class RepeatTests : IAsyncLifetime
         Assert.Equal(AliveNote.Online, _fleet.SignOf(First)?.State);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_life_sign_of_an_earlier_run_is_replaced_although_it_says_online(bool isControllerNew)
+    {
+        Watch(static notice => notice.Topic.Kind == BulletinKind.Alive);
+        await First.SwitchOffAsync();
+        await First.SwitchOnAsync();
+        _fleet.Pass(_fleet.Tick);
+        await (isControllerNew ? _fleet.ReplaceControllerAsync(_fleet.ControllerState) : Task.CompletedTask);
+        _fleet.Broker.Loses = null;
+
+        _fleet.Pass(s_minute);
+
+        Assert.Equal(First.Line?.Session, _fleet.SignOf(First)?.Session);
+    }
+
     // Returns all later messages on retained topics, also the lost ones.
     private List<Bulletin> Watch(Predicate<Bulletin> isLost)
     {
