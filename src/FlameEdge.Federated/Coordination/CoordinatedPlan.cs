@@ -320,7 +320,9 @@ internal sealed class CoordinatedPlan : Participation
     {
         if (_plan is null && await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json)
         {
-            _plan = FederatedJson.Read(json, PlanJson.Default.FollowedPlan);
+            // The top aggregator asks again for a round that it repeats, because a coordinator that has moved does not know the plan.
+            var stored = FederatedJson.Read(json, PlanJson.Default.FollowedPlan);
+            _plan = _isTop ? stored with { Round = 0 } : stored;
         }
 
         if (_plan?.Run != run)

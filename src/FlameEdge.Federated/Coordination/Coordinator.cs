@@ -17,6 +17,9 @@ public sealed class Coordinator(RoleContext context) : IRole
 {
     private const string Collection = "coordination";
 
+    // Each placement in a fleet has its own range of plan numbers.
+    private const int PlansOfPlacement = 100_000;
+
     // A slow aggregator must not delay the others. An aggregator that misses a plan asks for it.
     private static readonly TimeSpan s_delivery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(2);
@@ -33,6 +36,9 @@ public sealed class Coordinator(RoleContext context) : IRole
     private RoundSpec Rounds => context.Job.Rounds;
 
     private WorkerId Self => context.Worker.Id;
+
+    // The upper half of an incarnation counts the worker's placements.
+    private int FormerPlans => (int)Math.Clamp(((_channels.Top.Endpoint.Incarnation >> 32) - 1) * PlansOfPlacement, 0, int.MaxValue / 2);
 
     /// <inheritdoc/>
     public Step Compose() =>
@@ -138,10 +144,11 @@ public sealed class Coordinator(RoleContext context) : IRole
 
     private async Task AnswerAsync(WorkerId top, CoordinationMessage question, CancellationToken cancellationToken)
     {
-        if (_state?.Run != question.Run)
+        // Aggregators ignore a plan with a lower number than theirs. The top aggregator may have moved too, and then knows no number.
+        var used = Math.Max(FormerPlans, question.Number);
+        if (_state?.Run != question.Run || _state.Plan < used)
         {
-            // A coordinator that lost its disk must not reuse plan numbers.
-            _state = new() { Run = question.Run, Plan = Math.Max(0, question.Number) };
+            _state = new() { Run = question.Run, Plan = used };
             _delivered.Clear();
         }
 
