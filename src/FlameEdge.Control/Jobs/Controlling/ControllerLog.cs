@@ -35,7 +35,10 @@ internal sealed partial class ControllerLog(ILogger logger)
     [LoggerMessage(LogLevel.Warning, "controller '{Name}' has connected again; agents that do not report in time count as lost")]
     public partial void LogReconnected(string name);
 
-    [LoggerMessage(LogLevel.Warning, "the checkpoint of job {Job} could not be received: {Why}")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "the checkpoint of job {Job} could not be received: {Why}. It stays on its gateway, which offers it or a later one again"
+    )]
     public partial void LogNotFetched(string job, string why);
 
     [LoggerMessage(LogLevel.Error, "the controller's work on {What} has failed")]

@@ -108,6 +108,7 @@ internal sealed class JobLife
         && Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent)
         && Results.Of(offered.Worker)?.Run is { } run
         && run.Lacks(offered)
+        && !run.IsAfterEnd(offered)
         // A member of a ring may return after the end, with an earlier round.
         && (run.Versioned is null || offered.Round >= run.Newest?.Round);
 

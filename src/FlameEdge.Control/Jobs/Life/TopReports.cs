@@ -26,7 +26,7 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
         var tops = record.Workers.FindAll(worker =>
             worker.Agent == agent && places.Reading.IsTop(worker) && worker.Phase is not null && (report.Worker ?? worker.Id) == worker.Id
         );
-        if (tops.Count == 0)
+        if (tops.TrueForAll(results.HasBegunAfterEnd))
         {
             return;
         }

@@ -36,7 +36,9 @@ internal static class JobNotes
             Metrics = record.Metrics,
             Importance = record.Importance,
             Workers = new SortedDictionary<string, int>(
-                record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                record
+                    .Workers.CountBy(worker => PhaseOf(worker, record.Phase), StringComparer.Ordinal)
+                    .ToDictionary(StringComparer.Ordinal),
                 StringComparer.Ordinal
             ),
             Missing = life.IsOver ? null : MissingWorkers.Listed(record),
@@ -70,9 +72,11 @@ internal static class JobNotes
         return VersionNotes.AddTo(summary, record);
     }
 
-    private static string PhaseOf(WorkerRecord worker) =>
+    // The controller reads no more reports after the end of a job, although some workers stop only then.
+    private static string PhaseOf(WorkerRecord worker, JobPhase job) =>
         worker.Agent is null ? "unplaced"
         : worker.MissingWhy == "lost" ? "lost"
         : worker.RetryAt is not null ? "failed"
+        : worker.Phase == WorkPhase.Running && job is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed ? "done"
         : s_phaseNames.GetValueOrDefault(worker.Phase ?? WorkPhase.Starting) ?? $"{worker.Phase}";
 }

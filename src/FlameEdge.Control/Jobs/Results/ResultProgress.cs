@@ -36,6 +36,11 @@ internal sealed class ResultProgress
             && (known.Run != offered.Run || known.Round < offered.Round || (known.Round, known.Worker) == (offered.Round, offered.Worker))
         );
 
+    /// <summary>
+    /// True for a checkpoint of a second run after the end. A gateway that joins a ring which has ended finds no peers, and learns alone.
+    /// </summary>
+    public bool IsAfterEnd(CheckpointNote offered) => Last is { } last && last.Run != offered.Run;
+
     public void Keep(CheckpointNote checkpoint)
     {
         Checkpoints = [checkpoint, .. Checkpoints.Where(known => known.Hash != checkpoint.Hash).Take(1)];
@@ -50,10 +55,12 @@ internal sealed class ResultProgress
             Last is not { } known
             || known.Worker == last.Worker
             || last.Round > known.Round
-            || (last.Round == known.Round && Lacks(known) && (!Lacks(last) || (!isOnline(known.Worker) && isOnline(last.Worker))))
+            || (last.Round == known.Round && Lacks(known) && (IsKept() || (!isOnline(known.Worker) && isOnline(last.Worker))))
         )
         {
             Last = last;
         }
+
+        bool IsKept() => !Lacks(last) && !IsAfterEnd(last);
     }
 }

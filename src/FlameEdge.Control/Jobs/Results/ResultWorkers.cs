@@ -1,3 +1,4 @@
+using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
@@ -33,6 +34,12 @@ internal sealed class ResultWorkers(JobRecord record, WorkerPlaces places)
         Fit();
         return _byWorker.GetValueOrDefault(worker);
     }
+
+    /// <summary>True for a member that has joined a ring after its end. Its reports are not about the ring's model.</summary>
+    public bool HasBegunAfterEnd(WorkerRecord top) =>
+        Of(top.Id)?.Run.Last is { } last
+        && record.Workers.Find(worker => worker.Id == last.Worker) is { Phase: WorkPhase.Done } ended
+        && ended.DoneSince < top.BeganAt;
 
     /// <summary>Stores which agents have the data of each group. An agent that has missed this run stays in its former group.</summary>
     public void NoteAgents()
