@@ -12,8 +12,10 @@ timed_build() {
   echo $((SECONDS - began)) >>"${FLAMEEDGE_BUILD_SECONDS:-/dev/null}"
 }
 
+# Checks may run side by side, but their builds write the same files.
 build() {
-  timed_build dotnet build "$1" -c Release -v quiet --nologo "${@:2}" || exit 1
+  mkdir -p "$builds"
+  timed_build flock --close --wait 7200 "$builds/build.lock" dotnet build "$1" -c Release -v quiet --nologo "${@:2}" || exit 1
 }
 
 # keep NAME KEY COMMAND…: the command fills $builds/NAME, whose path is its last argument. It runs again only for another key.
