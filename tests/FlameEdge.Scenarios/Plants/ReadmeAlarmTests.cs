@@ -18,8 +18,8 @@ public sealed class ReadmeAlarmTests
         var rule = rows.Single(static row => row["detector"] == "z-score");
         var claim = string.Create(
             CultureInfo.InvariantCulture,
-            $"| {rows[0]["found"]} of {rows[0]["faults"]} faults, {Number(rows[0]["false alarms"]):0.0} false alarms a week. "
-                + $"A z-score: {rule["found"]} and {Number(rule["false alarms"]):0.0} |"
+            $"find {rows[0]["found"]} of {rows[0]["faults"]} faults, with {Number(rows[0]["false alarms"]):0.0} false alarms a week. "
+                + $"A plain z-score finds {rule["found"]}, with {Number(rule["false alarms"]):0.0} |"
         );
         Assert.Contains(claim, _readme, StringComparison.Ordinal);
     }
@@ -29,9 +29,9 @@ public sealed class ReadmeAlarmTests
     {
         var rows = await MeasureAsync("asd", "smd");
 
-        var found = string.Join(" and ", rows.Select(static row => $"{row["found"]} of {row["faults"]}"));
+        var found = string.Join(" faults in one set, and ", rows.Select(static row => $"{row["found"]} of {row["faults"]}"));
         var percent = Math.Round(rows.Max(static row => Number(row["sound time in alarm"])));
-        Assert.Contains($"| {found} faults, falsely on for up to {percent} %", _readme, StringComparison.Ordinal);
+        Assert.Contains($"find {found} in the other. A false alarm is on for up to {percent} %", _readme, StringComparison.Ordinal);
     }
 
     private static double Number(string cell) => double.Parse(cell.TrimEnd('%'), CultureInfo.InvariantCulture);
