@@ -15,15 +15,13 @@ internal sealed class CanoeStory
 
     private CanoeStory(IReadOnlyList<CanoeEvent> events) => _events = events;
 
-    /// <summary>The first site that requested help. If none did, the first site that was scored.</summary>
+    /// <summary>The first site that requested help during its stream. Otherwise the first that borrowed ahead, or was scored.</summary>
     public string? Target =>
-        _events.FirstOrDefault(line => line.Event == "request")?.Site ?? _events.FirstOrDefault(line => line.Event == "score")?.Site;
-
-    /// <summary>Bytes of all packets that arrived.</summary>
-    public long PacketBytes => _events.Where(line => line.Event == "received").Sum(line => (long)(line.Bytes ?? 0));
-
-    /// <summary>The number of requests for help.</summary>
-    public int Requests => _events.Count(line => line.Event == "request");
+        Named("request")
+            .OrderBy(static line => line.Ahead == true)
+            .Concat(Named("score"))
+            .Select(static line => line.Site)
+            .FirstOrDefault();
 
     /// <summary>Reads the events of a job.</summary>
     /// <exception cref="DatasetException">The folder has no events file, or the file is invalid.</exception>
@@ -53,6 +51,12 @@ internal sealed class CanoeStory
         return new CanoeStory(events);
     }
 
+    /// <summary>Bytes of all packets that arrived at a site.</summary>
+    public long PacketBytesOf(string site) => Named("received").Where(line => line.Site == site).Sum(line => (long)(line.Bytes ?? 0));
+
+    /// <summary>The number of a site's requests for help.</summary>
+    public int RequestsOf(string site) => Named("request").Count(line => line.Site == site);
+
     /// <summary>A site's scored batches after the warm-up, counted from 1, and its accuracy after each.</summary>
     public (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) Curve(string site)
     {
@@ -70,12 +74,15 @@ internal sealed class CanoeStory
     public IEnumerable<(long Batch, string Text)> Sentences() =>
         _events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
 
+    private IEnumerable<CanoeEvent> Named(string kind) => _events.Where(line => line.Event == kind);
+
     private static string? Sentence(CanoeEvent line)
     {
         var classes = string.Join(" and ", line.Classes ?? []);
         return line.Event switch
         {
             "drift" => $"{line.Site} makes more errors than before",
+            "request" when line.Ahead == true => $"{line.Site} has too few rows of {classes} at its end, and borrows ahead",
             "request" => line.WholeModel == true
                 ? $"{line.Site} makes more errors on all classes and asks for a whole model"
                 : $"{line.Site} gets rows of {classes}, which it hardly knows, and asks for help",
@@ -87,6 +94,7 @@ internal sealed class CanoeStory
                     )
                 : $"{line.Site} finds no site that can help",
             "sent" => $"{line.Site} sends {line.Peer} the parameters for them in a packet of {line.Bytes} bytes",
+            "verdict" when line is { Accepted: true, Ahead: true } => $"{line.Site} keeps {classes} from {line.Peer}, but cannot test that",
             "verdict" when line.Accepted == true => $"{line.Site} tests them on its own rows and uses {classes} from {line.Peer}",
             "verdict" => $"{line.Site} refuses {classes} from {line.Peer}: {line.Reason}",
             "recalled" => $"{line.Site} uses what it had received for {classes} again",

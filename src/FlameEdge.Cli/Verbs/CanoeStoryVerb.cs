@@ -67,7 +67,7 @@ internal static class CanoeStoryVerb
             WriteRecovery(output, mine, compared);
         }
 
-        output.WriteLine($"{target}: {story.Requests} requests, packets of {story.PacketBytes} bytes in all");
+        output.WriteLine($"{target}: {story.RequestsOf(target)} requests, packets of {story.PacketBytesOf(target)} bytes in all");
         if (picture is not null)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(picture))!); // A file has a folder.

@@ -20,6 +20,28 @@ public class CanoeStoryTests : Tool
     }
 
     [Fact]
+    public async Task A_site_that_borrows_ahead_is_not_the_target_and_its_packets_count_apart()
+    {
+        Write(
+            "events.jsonl",
+            """
+            {"event":"request","site":"site_1","batch":70,"classes":["rust"],"ahead":true}
+            {"event":"received","site":"site_1","batch":70,"bytes":900}
+            {"event":"verdict","site":"site_1","batch":70,"classes":["rust"],"peer":"site_2","accepted":true,"ahead":true}
+            {"event":"request","site":"site_0","batch":4,"classes":["rust"]}
+            {"event":"received","site":"site_0","batch":5,"bytes":400}
+
+            """
+        );
+
+        var (_, output, _) = await RunAsync("canoe", "story", Folder);
+
+        Assert.Contains("site_1 has too few rows of rust at its end, and borrows ahead", output, StringComparison.Ordinal);
+        Assert.Contains("site_1 keeps rust from site_2, but cannot test that", output, StringComparison.Ordinal);
+        Assert.Contains("site_0: 1 requests, packets of 400 bytes in all", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_site_has_recovered_with_the_first_of_three_scores_near_its_last_ones_alone()
     {
         Array.ForEach(["helped", "alone"], name => Directory.CreateDirectory(Path.Combine(Folder, name)));
