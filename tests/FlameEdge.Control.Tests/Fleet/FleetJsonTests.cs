@@ -48,6 +48,7 @@ public sealed class FleetJsonTests
                     Agent = "gw1",
                     Incarnation = 3,
                     Session = "s",
+                    AliveSession = "a",
                     Version = "v",
                     Commit = "0123abcd",
                     Profile = "pi",
@@ -93,7 +94,8 @@ public sealed class FleetJsonTests
                     IsCluster = true,
                     Notify = [s_webhook],
                 },
-                """{"agent":"gw1","incarnation":3,"session":"s","version":"v","commit":"0123abcd","profile":"pi","isCluster":true"""
+                """{"agent":"gw1","incarnation":3"""
+                    + ""","session":"s","aliveSession":"a","version":"v","commit":"0123abcd","profile":"pi","isCluster":true"""
                     + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
                     + ""","model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4"""
                     + ""","largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true"""
