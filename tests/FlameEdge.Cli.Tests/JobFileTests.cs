@@ -26,7 +26,7 @@ public class JobFileTests : Tool
                 Write(
                     "b.json",
                     """
-                    { "job": "two-tiers", "parameters": { "data": "../shared" },
+                    { "job": "two-tiers", "parameters": { "data": "on-the-gateways" },
                       "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
                         "channels": [ { "name": "param", "pair": [ "trainer", "aggregator" ] } ] },
                       "datasets": [ { "name": "digits", "path": "${data}/digits.csv.gz", "label": "label", "partition": { "kind": "modulo", "parts": 3 } } ],

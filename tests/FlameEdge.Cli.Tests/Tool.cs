@@ -7,7 +7,7 @@ public abstract class Tool : IDisposable
 {
     protected const string SoundJob = """
         job: two-tiers
-        parameters: { data: ../shared }
+        parameters: { data: on-the-gateways }
         topology:
           roles:
             - name: trainer
