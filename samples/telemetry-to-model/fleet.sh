@@ -8,6 +8,7 @@ rm -rf "$out" && mkdir -p "$out"
 mosquitto -p "$port" > "$out/broker.log" 2>&1 &
 until_written running "$out/broker.log"
 flame-edge controller --state "$out/controller" > "$out/controller.log" 2>&1 &
+until_written "state in" "$out/controller.log"
 flame-edge sensor simulate firmware-profiles/esp32 --device press-1 --device press-2 --device press-3 --seed 1 --speed 20 --dwell 2 --for 300 --broker "$FLAMEEDGE_BROKER" > "$out/sensors.log" 2>&1 &
 
 # One agent beside each press. Its configuration lists what it collects. The third press's rows are the test set.
