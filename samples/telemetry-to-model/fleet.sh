@@ -25,6 +25,9 @@ for press in 1 2 3; do
 JSON
   flame-edge-agent serve --config "$out/agent-$press.json" > "$out/agent-$press.log" 2>&1 &
 done
+for press in 1 2 3; do
+  until_written "has joined" "$out/agent-$press.log"
+done
 
 flame-edge job submit samples/telemetry-to-model/job.yaml --watch
 flame-edge job show telemetry-to-model --out "$out/results"
