@@ -110,6 +110,8 @@ service_figures() {
   [ $# = 0 ] || usage
   require mosquitto mosquitto_pub curl
   keep week "$(hash_paths "${simulation_paths[@]}")" make_week
+  # The build comes before the copy, because Linux may drop the copy from its cache, and read it again in large blocks.
+  use_tool amd64
   use_disk service-data
   mkdir -p "$work/data/flame-edge/state"
   cp -r "$builds/week" "$work/data/flame-edge/state/agent"
@@ -135,7 +137,6 @@ use_disk() {
 # Sets $memory and $daily, in MB.
 measure_service() {
   local tool before
-  use_tool amd64
   start_sensor 100
   start_watch "$work/bin/flame-edge"
   tool=$!
