@@ -55,7 +55,8 @@ public sealed class RawFleetTests
         plant.Faults["gw-2/b"] = "bearing";
         await plant.UntilAsync("live/gw-2/cnc/b/alarm", static alarm => Has(alarm, "looks like bearing"));
 
-        await plant.Fleet.AskAsync("job", "stop", "cnc");
+        Assert.Equal(ExitCode.Ok, (await plant.Fleet.AskAsync("job", "stop", "cnc")).Code);
+        await plant.UntilAsync("job/cnc/controller/state", static status => $"{status["state"]}" == "stopped");
         var shared = await plant.LearnAsync("cnc", "--shared");
         Assert.True(shared.Code == ExitCode.Ok, shared.Error);
         Assert.Contains(
