@@ -1,5 +1,3 @@
-using FlameEdge.Collaborative.Roles;
-using FlameEdge.Collaborative.Streams;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Live.Settings;
@@ -17,7 +15,7 @@ namespace FlameEdge;
 /// Adds agents, a controller or a broker to a host. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own. Each
 /// method returns the builder.
 /// </summary>
-public sealed class FlameEdgeBuilder : IKindOwner
+public sealed partial class FlameEdgeBuilder : IKindOwner
 {
     private readonly HostedParts _parts;
 
@@ -111,27 +109,6 @@ public sealed class FlameEdgeBuilder : IKindOwner
     {
         ArgumentNullException.ThrowIfNull(engine);
         _parts.Engines.Add(engine);
-        return this;
-    }
-
-    /// <summary>Gives the agents of this host a dataset that your code reads. Jobs refer to it by name, like a dataset in a file.</summary>
-    /// <param name="name">The dataset's name: 1 to 36 characters of a-z, 0-9 and dashes.</param>
-    /// <param name="rows">
-    /// Returns the method that reads the rows. That method starts on the thread pool, and its token is cancelled when the worker stops.
-    /// </param>
-    public FlameEdgeBuilder AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
-    {
-        ArgumentNullException.ThrowIfNull(rows);
-        _parts.AddDataset(name, rows);
-        return this;
-    }
-
-    /// <summary>Gives the role <c>site</c> of Canoe the rows that your code reads.</summary>
-    /// <param name="rows">Returns the source of the rows.</param>
-    public FlameEdgeBuilder AddSite(Func<IServiceProvider, IBatchSource> rows)
-    {
-        ArgumentNullException.ThrowIfNull(rows);
-        Roles.Add("site", context => new SiteRole(context, (_, _) => Task.FromResult(rows(_parts.Services))));
         return this;
     }
 }

@@ -1,11 +1,8 @@
-using System.Globalization;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
-using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
@@ -16,7 +13,6 @@ namespace FlameEdge.Hosting;
 /// <param name="roles">The programs of its workers.</param>
 internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog roles)
 {
-    private readonly List<string> _datasets = [];
     private HostParts? _program;
 
     public HostedConfiguration Configuration => configuration;
@@ -46,16 +42,8 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     /// <summary>The roles and engines of workers. All engines must be added before the first use.</summary>
     public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
 
-    /// <summary>The datasets that the host's code provides, written as in a job file.</summary>
-    public SpecSequence Datasets =>
-        new(
-            new("AddDataset"),
-            [
-                .. _datasets.Select(
-                    static (name, index) => new SpecMapping(new("AddDataset"), [Entry("name", name), Entry("format", FormatOf(index))])
-                ),
-            ]
-        );
+    /// <summary>The datasets that the host's code provides.</summary>
+    public HostedDatasets Datasets => field ??= new(roles.Kinds, () => Services);
 
     /// <summary>
     /// Reads the MQTT options of the host's services. The default broker is the embedded one, which has an address after it has started.
@@ -71,26 +59,4 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
 
         return options;
     }
-
-    /// <summary>Adds a dataset by registering a new format that needs no files.</summary>
-    /// <exception cref="ArgumentException">The name is taken or not valid.</exception>
-    public void AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
-    {
-        if (!SafeName.IsSafe(name) || _datasets.Contains(name))
-        {
-            throw new ArgumentException(
-                $"'{name}' cannot name a dataset: it is taken, or is not 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
-                nameof(name)
-            );
-        }
-
-        Func<CancellationToken, Task<Dataset>> fetch = token => rows(Services)(token);
-        roles.Kinds.Add(BuiltInKinds.Format, FormatOf(_datasets.Count), fetch);
-        _datasets.Add(name);
-    }
-
-    private static string FormatOf(int index) => string.Create(CultureInfo.InvariantCulture, $"host-rows-{index + 1}");
-
-    private static SpecEntry Entry(string key, string value) =>
-        new(new SpecScalar(new("AddDataset"), key), new SpecScalar(new("AddDataset"), value));
 }
