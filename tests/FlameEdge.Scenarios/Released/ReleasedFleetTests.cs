@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
@@ -10,27 +12,31 @@ namespace FlameEdge.Scenarios.Released;
 [Trait("group", "all")]
 public sealed class ReleasedFleetTests
 {
-    [Fact]
-    public async Task A_fleet_of_3bb77835_keeps_its_models_and_camera_rows_and_resumes_its_own_loop()
+    [Theory]
+    [InlineData("3bb77835", "2027-01-02T15:31:00Z", "19fc125d9685", "1d75eda8278d", "2027-01-03T15:28:30Z", "6def3230e3f8")]
+    [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "be7ee114775c", "37621752d319", "2027-01-04T17:28:51Z", "8547291f2bfd")]
+    public async Task A_fleet_keeps_its_models_and_camera_rows_and_resumes_its_own_loop(
+        string release,
+        string now,
+        string presses,
+        string washers,
+        string nextRun,
+        string count
+    )
     {
-        using var folder = ReleasedFolder.Unpack("3bb77835/fleet");
+        using var folder = ReleasedFolder.Unpack($"{release}/fleet");
         await PrepareCountingLoopAsync(folder);
-        await using var fleet = await ReleasedFleet.StartAsync(new(2027, 1, 2, 15, 31, 0, TimeSpan.Zero));
+        await using var fleet = await ReleasedFleet.StartAsync(DateTimeOffset.Parse(now, CultureInfo.InvariantCulture));
 
         fleet.Start("controller", "--state", folder["controller"]);
         fleet.Start("serve", "--config", folder["agent.json"], "--state", folder["line-1"], "--data", folder["data"]);
 
-        await fleet.HearAsync("job/presses/controller/state", "'generation':'19fc125d9685'", "'state':'completed'");
+        await fleet.HearAsync("job/presses/controller/state", $"'generation':'{presses}'", "'state':'completed'");
         await fleet.RunAsync("job", "show", "presses", "--out", folder["fetched"], "--timeout", "120");
         await ReleasedAnswers.CheckAsync(folder, "fetched/predictor.onnx", "today.csv", "today-answers.csv");
         await ReleasedAnswers.CheckAsync(folder, "presses/predictor.onnx", "today.csv", "today-answers.csv");
 
-        await fleet.HearAsync(
-            "job/washers/controller/state",
-            "'generation':'1d75eda8278d'",
-            "'state':'completed'",
-            "'nextRun':'2027-01-03T15:28:30Z'"
-        );
+        await fleet.HearAsync("job/washers/controller/state", $"'generation':'{washers}'", "'state':'completed'", $"'nextRun':'{nextRun}'");
         await fleet.HearAsync("live/line-1/washers/model", "washers@8db53ad2");
         await fleet.HearAsync("fleet/line-1/birth", "'rows':{'ok':20,'scratched':20}");
         var picture = await File.ReadAllBytesAsync(folder["01.jpg"]);
@@ -39,7 +45,7 @@ public sealed class ReleasedFleetTests
             fleet.HearAsync("live/line-1/washers/belt/class", "'class':'scratched'")
         );
 
-        await fleet.HearAsync("job/count/controller/state", "'generation':'6def3230e3f8'", "'state':'completed'", "'round':80");
+        await fleet.HearAsync("job/count/controller/state", $"'generation':'{count}'", "'state':'completed'", "'round':80");
         await fleet.RunAsync("job", "show", "count", "--out", folder["count"], "--timeout", "120");
         var weights = new float[3];
         new ArrayWeights(new Dictionary<string, float[]>(StringComparer.Ordinal) { ["count"] = weights }).Load(
@@ -47,6 +53,67 @@ public sealed class ReleasedFleetTests
         );
         Assert.Equal([80f, 80f, 80f], weights);
         Assert.Equal("22", (await File.ReadAllLinesAsync(folder["count.py.log"]))[0]);
+    }
+
+    [Fact]
+    public async Task A_controller_of_f62a8d4f_keeps_the_three_versions_of_a_reverted_job()
+    {
+        using var folder = ReleasedFolder.Unpack("f62a8d4f/fleet");
+        await using var fleet = await ReleasedFleet.StartAsync(new(2027, 1, 3, 17, 33, 0, TimeSpan.Zero));
+        var versions = await File.ReadAllLinesAsync(folder["versions.txt"]);
+
+        fleet.Start("controller", "--state", folder["controller"]);
+
+        await fleet.HearAsync("job/months/controller/state", "'generation':'a0ca97f410b2'", "'nextRun':'2027-02-02T17:30:36Z'");
+        var shown = await fleet.RunAsync("job", "show", "months", "--timeout", "120");
+        var listed = shown
+            .Split('\n', StringSplitOptions.TrimEntries)
+            .Where(static line => line.StartsWith("months@", StringComparison.Ordinal))
+            .Select(static line => string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[..2]));
+        Assert.Equal(3, versions.Length);
+        Assert.Equal(versions, listed);
+
+        await fleet.RunAsync("job", "show", "months", "--out", folder["current"], "--timeout", "120");
+        foreach (var file in (string[])["predictor.onnx", "model.parameters"])
+        {
+            Assert.Equal(await File.ReadAllBytesAsync(folder[$"months/{file}"]), await File.ReadAllBytesAsync(folder[$"current/{file}"]));
+        }
+
+        // The name of a version has the start of its predictor's hash.
+        foreach (var name in versions.Select(static line => line.Split(' ')[0]))
+        {
+            await fleet.RunAsync("job", "show", name, "--out", folder[name], "--timeout", "120");
+            var hash = SHA256.HashData(await File.ReadAllBytesAsync(folder[$"{name}/predictor.onnx"]));
+            Assert.Equal(name, $"months@{Convert.ToHexStringLower(hash)[..8]}");
+        }
+
+        await fleet.RunAsync("job", "revert", "months", "--timeout", "120");
+        await fleet.HearAsync("job/months/controller/state", "'name':'months@f904d6ec','state':'current'");
+    }
+
+    [Fact]
+    public async Task Gateways_of_f62a8d4f_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
+    {
+        using var folder = ReleasedFolder.Unpack("f62a8d4f/watch");
+        await using var webhook = new WebhookServer();
+        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2027, 1, 3, 17, 40, 0, TimeSpan.Zero));
+
+        await fleet.HearAsync("job/mill/controller/state", "'generation':'ed77b8c4ba66'", "'isLive':true", "'workers':{'running':2}");
+        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':21,'bearing':22}");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'acknowledged':'2027-01-03T17:38:04Z'");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798997884','since':'2027-01-03T17:38:04Z'", "late-shift");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "Hall 7", "temp above 90", "Spare bearing is ordered");
+        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2027-01-04T01:38:05Z'");
+        await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
+        Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
+        Assert.Equal(
+            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
+            await JournalAsync(fleet, "2027-01-03", "17:40")
+        );
+        await Eventually.RepeatAsync(
+            () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
+        );
     }
 
     [Fact]

@@ -30,6 +30,7 @@ public class LoginTests
     [Theory]
     [InlineData("47035ed8")]
     [InlineData("3bb77835")]
+    [InlineData("f62a8d4f")]
     [Trait("Category", "Golden")]
     public async Task A_person_that_a_release_stored_logs_in_and_may_act(string release)
     {
