@@ -172,10 +172,9 @@ internal sealed class DatabaseFile : IDisposable
 
         // LiteDB reads the first page before the log. The power may have failed while a checkpoint replaced that page.
         _data.FirstPage = _log.Recover(access.SkipsLastCommit);
-        PageCache.Bound();
 
         // The binary collation makes keys case-sensitive. An existing file keeps the collation that it was made with.
-        var engine = new LiteEngine(
+        var engine = PageCache.Open(
             new EngineSettings
             {
                 DataStream = _data,

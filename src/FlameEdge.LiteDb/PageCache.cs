@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using LiteDB.Engine;
 
 namespace FlameEdge.LiteDb;
 
@@ -10,13 +11,36 @@ namespace FlameEdge.LiteDb;
 internal static class PageCache
 {
     private static readonly int[] s_pagesOfPieces = [12, 50];
+    private static readonly Lock s_gate = new();
+    private static int[] s_usual = [];
+    private static int s_opening;
 
-    /// <summary>Applies to all databases that this process opens afterwards.</summary>
-    public static void Bound()
+    /// <summary>Opens a database with a small cache. The hosting program's own databases keep LiteDB's usual one.</summary>
+    public static LiteEngine Open(EngineSettings settings)
+    {
+        // An engine takes the sizes from a static field while it opens, so the field is changed only for that time.
+        Count(opening: +1);
+        try
+        {
+            return new(settings);
+        }
+        finally
+        {
+            Count(opening: -1);
+        }
+    }
+
+    private static void Count(int opening)
     {
         try
         {
-            Sizes(null) = s_pagesOfPieces;
+            ref var sizes = ref Sizes(null);
+            lock (s_gate)
+            {
+                s_usual = s_opening == 0 ? sizes : s_usual;
+                s_opening += opening;
+                sizes = s_opening == 0 ? s_usual : s_pagesOfPieces;
+            }
         }
         catch (Exception error) when (error is MissingMemberException or TypeLoadException)
         {
