@@ -11,11 +11,12 @@ using FlameEdge.Onnx.Optimizers;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Google.Protobuf;
 
 namespace FlameEdge.Onnx;
 
-/// <summary>A model that ONNX Runtime trains. Not thread-safe; each worker has its own.</summary>
+/// <summary>A model that ONNX Runtime trains. Each worker has its own; only <see cref="Dispose"/> is thread-safe.</summary>
 /// <remarks>
 /// Parameters lie in one contiguous buffer that the runtime reads and writes in place; training allocates nothing that grows with
 /// the model. The same seed, parameters, data and thread count give the same bits on the same machine.
@@ -30,6 +31,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     private readonly TrainingSpec _training;
     private readonly StateBuffers _state;
     private readonly FrozenFront? _front;
+    private readonly CallGuard _calls;
 
     // The sessions for the whole model, and for the head behind its frozen layers.
     private readonly Dictionary<ClassifierModel, LocalTraining> _trainings = [];
@@ -50,6 +52,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         Layout = graph.ToLayout();
         _state = new StateBuffers(Layout, _rule);
         _trainings[trained] = new LocalTraining(trained, training, graph, _state);
+        _calls = new(this, Free);
     }
 
     /// <inheritdoc/>
@@ -74,6 +77,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <inheritdoc/>
     public void Initialize(ulong seed)
     {
+        using var call = _calls.Enter();
         _model.Start(seed, Layout, _state.Parameters);
         _state.Received();
     }
@@ -82,6 +86,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="ArgumentException">The length is not that of the layout.</exception>
     public void Load(ReadOnlySpan<float> parameters)
     {
+        using var call = _calls.Enter();
         Layout.RequireLength(parameters);
         parameters.CopyTo(_state.Parameters);
         Layout.KeepVariancesPositive(_state.Parameters);
@@ -92,17 +97,23 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="ArgumentException">The length is not that of the layout.</exception>
     public void Save(Span<float> parameters)
     {
+        using var call = _calls.Enter();
         Layout.RequireLength(parameters);
         _state.Parameters.CopyTo(parameters);
     }
 
     /// <inheritdoc/>
-    public void ScaleLearningRate(double factor) => _state.RateFactor = factor;
+    public void ScaleLearningRate(double factor)
+    {
+        _calls.ThrowIfClosed();
+        _state.RateFactor = factor;
+    }
 
     /// <inheritdoc/>
     /// <remarks>The training graph is rebuilt whenever the correction is turned on or off.</remarks>
     public void SetCorrection(ReadOnlySpan<float> correction)
     {
+        using var call = _calls.Enter();
         if (!correction.IsEmpty)
         {
             Layout.RequireLength(correction);
@@ -121,6 +132,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
         RequireFit(data);
         var (model, rows) = Shortened(data);
         if (!_trainings.TryGetValue(model, out var local))
@@ -137,6 +149,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
         RequireFit(data);
         var (model, rows) = Shortened(data);
         if (!_scorers.TryGetValue(model, out var scorer))
@@ -151,25 +164,31 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <inheritdoc/>
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
+        using var call = _calls.Enter();
         var points = taps.Select(name =>
             TapPoints.FirstOrDefault(point => point.Name == name)
             ?? throw new ArgumentException($"{_model.Graph.Name} has no tap point '{name}'", nameof(taps))
         );
-        return new GradientPass(_model, _state, _classCount, [.. points], () => _rule, _training.Threads);
+        return new GuardedPass(new GradientPass(_model, _state, _classCount, [.. points], () => _rule, _training.Threads), _calls);
     }
 
     /// <inheritdoc/>
     public void Export(string path)
     {
+        var model = SlicedCopies.Join(Exported());
         using var file = File.Create(path);
-        SlicedCopies.Join(Exported()).WriteTo(file);
+        model.WriteTo(file);
     }
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>
     internal byte[] Export() => SlicedCopies.Join(Exported()).ToByteArray();
 
     /// <summary>The forward model with its present parameters.</summary>
-    internal ModelProto Exported() => Exported(_state.Parameters);
+    internal ModelProto Exported()
+    {
+        using var call = _calls.Enter();
+        return Exported(_state.Parameters);
+    }
 
     /// <summary>The forward model with these parameters. The trainer keeps its own.</summary>
     /// <exception cref="ModelMismatchException">The parameters belong to another model.</exception>
@@ -196,8 +215,11 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         return model;
     }
 
-    /// <inheritdoc/>
-    public void Dispose()
+    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
+    public void Dispose() => _calls.Close();
+
+    private void Free()
     {
         Close(_scorers);
         Close(_trainings);

@@ -6,13 +6,14 @@ using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
+using FlameEdge.Waiting;
 
 namespace FlameEdge;
 
 /// <summary>
 /// A learned model, loaded from the <c>predictor.onnx</c> of a run. It takes rows as they were measured and is thread-safe.
 /// </summary>
-public sealed class FlameEdgeModel : IDisposable
+public sealed partial class FlameEdgeModel : IDisposable
 {
     // Large enough that a thread switch costs little compared with the predictions.
     private const int RowsAtOnce = 1024;
@@ -21,8 +22,19 @@ public sealed class FlameEdgeModel : IDisposable
         + "so one row is not enough: give PredictAsync a file of the same machine";
 
     private readonly Predictor _predictor;
+    private readonly CallGuard _calls;
 
-    private FlameEdgeModel(Predictor predictor) => _predictor = predictor;
+    private FlameEdgeModel(Predictor predictor, string? version)
+    {
+        _predictor = predictor;
+        _calls = new(this, predictor.Dispose);
+        Version = version;
+    }
+
+    /// <summary>
+    /// The name of the job's version that this model is, such as <c>machines@3fa1c0de</c>. Null for a model that was opened from a file.
+    /// </summary>
+    public string? Version { get; }
 
     /// <summary>The names of the columns that a row must have.</summary>
     public IReadOnlyList<string> Features => field ??= [.. _predictor.Columns.Numbers, .. _predictor.Columns.Texts];
@@ -45,19 +57,24 @@ public sealed class FlameEdgeModel : IDisposable
     public static FlameEdgeModel Open(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
-        return new(Predictor.Open(path));
+        return new(Predictor.Open(path), version: null);
     }
 
     /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
-    internal static FlameEdgeModel Of(byte[] content, string name) => new(Predictor.Open(content, name));
+    internal static FlameEdgeModel Of(byte[] content, string name) => Of(content, name, version: null);
+
+    /// <summary>Opens a version of a job from its bytes. <paramref name="name"/> names the model in errors.</summary>
+    internal static FlameEdgeModel Of(byte[] content, string name, string? version) => new(Predictor.Open(content, name), version);
 
     /// <summary>
     /// Writes the model to a file, which <see cref="Open"/> and any program with ONNX Runtime can read. An existing file is replaced.
     /// </summary>
     /// <exception cref="StateException">The file cannot be written.</exception>
+    /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public void Save(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
+        _calls.ThrowIfClosed();
         DurableFile.Write(Path.GetFullPath(path), new(_predictor.Content));
     }
 
@@ -70,9 +87,11 @@ public sealed class FlameEdgeModel : IDisposable
     /// <exception cref="InvalidOperationException">
     /// The model takes images, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
     /// </exception>
+    /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public Prediction Predict(IReadOnlyDictionary<string, object?> row)
     {
         ArgumentNullException.ThrowIfNull(row);
+        using var call = _calls.Enter();
         return SampleShape.Count > 0
                 ? throw new InvalidOperationException("The model takes images, raw windows or values without names. Use PredictSample")
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
@@ -88,8 +107,10 @@ public sealed class FlameEdgeModel : IDisposable
     /// <exception cref="InvalidOperationException">
     /// The model takes named columns, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
     /// </exception>
+    /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public Prediction PredictSample(ReadOnlySpan<float> sample)
     {
+        using var call = _calls.Enter();
         if (SampleShape.Count == 0 || IsStandardizedLocally)
         {
             throw new InvalidOperationException(SampleShape.Count == 0 ? "The model takes named columns. Use Predict" : NeedsFigures);
@@ -108,17 +129,24 @@ public sealed class FlameEdgeModel : IDisposable
     /// </param>
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>
+    /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
     public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(csvFile);
+        _calls.ThrowIfClosed();
         return RowsAsync(csvFile, cancellationToken);
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => _predictor.Dispose();
+    /// <summary>
+    /// Frees the model when the running calls and streams have ended. Later calls throw <see cref="ObjectDisposedException"/>.
+    /// </summary>
+    /// <remarks>Any thread may call it, also more than once. It does not wait. The properties stay readable.</remarks>
+    public void Dispose() => _calls.Close();
 
     private async IAsyncEnumerable<Prediction> RowsAsync(string path, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
+
         // Uses a separate predictor, so that this file's mean and deviation do not affect other calls.
         using var own = IsStandardizedLocally ? Predictor.Open(_predictor.Content.ToArray(), "the model") : null;
         var predictor = own ?? _predictor;

@@ -11,6 +11,7 @@ public sealed class FlameEdgeResult : IDisposable
     private readonly JobResult? _record;
     private readonly string? _note;
     private FlameEdgeModel? _model;
+    private bool _isDisposed;
 
     internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note)
     {
@@ -53,12 +54,14 @@ public sealed class FlameEdgeResult : IDisposable
     /// The run produced no model that takes named columns. The message gives the reason.
     /// </exception>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
+    /// <exception cref="ObjectDisposedException">This result is disposed.</exception>
     public FlameEdgeModel Model
     {
         get
         {
             lock (_gate)
             {
+                ObjectDisposedException.ThrowIf(_isDisposed, this);
                 return _model ??= Open(Path.Combine(Folder, Record.Server ?? string.Empty, "predictor.onnx"));
             }
         }
@@ -69,6 +72,7 @@ public sealed class FlameEdgeResult : IDisposable
     {
         lock (_gate)
         {
+            _isDisposed = true;
             _model?.Dispose();
             if (_isTemporary && Directory.Exists(Folder))
             {

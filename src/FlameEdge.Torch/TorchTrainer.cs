@@ -6,11 +6,12 @@ using FlameEdge.Torch.Modules;
 using FlameEdge.Torch.Native;
 using FlameEdge.Torch.Passes;
 using FlameEdge.Torch.Training;
+using FlameEdge.Waiting;
 using static TorchSharp.torch;
 
 namespace FlameEdge.Torch;
 
-/// <summary>A model that TorchSharp trains. Not thread-safe; each worker has its own.</summary>
+/// <summary>A model that TorchSharp trains. Each worker has its own; only <see cref="Dispose"/> is thread-safe.</summary>
 /// <remarks>
 /// The parameters are in one contiguous buffer, and the module's tensors are views of it. The same seed, parameters, data and thread count
 /// give the same bits on the same computer. To ensure this, your own modules train one at a time, because torch has one random generator
@@ -25,6 +26,8 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     private readonly Network _network;
     private readonly TrainingSpec _training;
     private readonly StepRule _rule;
+    private readonly CallGuard _calls;
+    private IReadOnlyList<TapPoint>? _tapPoints;
     private BatchFeed? _feed;
     private Scorer? _scorer;
     private long _steps;
@@ -34,6 +37,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         _network = network;
         _training = training;
         _rule = new StepRule(training, network.Tensors);
+        _calls = new(this, Free);
     }
 
     /// <inheritdoc/>
@@ -46,14 +50,29 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
             : null;
 
     /// <inheritdoc/>
-    public IReadOnlyList<TapPoint> TapPoints => field ??= Taps.PointsOf(_network);
+    public IReadOnlyList<TapPoint> TapPoints
+    {
+        get
+        {
+            using var call = _calls.Enter();
+            return _tapPoints ??= Taps.PointsOf(_network);
+        }
+    }
 
     /// <inheritdoc/>
-    public TapPoint? FrontEnd => Taps.FrontEndOf(_network, TapPoints);
+    public TapPoint? FrontEnd
+    {
+        get
+        {
+            using var call = _calls.Enter();
+            return Taps.FrontEndOf(_network, _tapPoints ??= Taps.PointsOf(_network));
+        }
+    }
 
     /// <inheritdoc/>
     public void Initialize(ulong seed)
     {
+        using var call = _calls.Enter();
         _network.Initialize(seed);
         Restart();
     }
@@ -62,6 +81,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     /// <exception cref="ArgumentException">The length is not that of the layout.</exception>
     public void Load(ReadOnlySpan<float> parameters)
     {
+        using var call = _calls.Enter();
         Layout.RequireLength(parameters);
         parameters.CopyTo(_network.Tensors.Values);
         Layout.KeepVariancesPositive(_network.Tensors.Values);
@@ -72,16 +92,22 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     /// <exception cref="ArgumentException">The length is not that of the layout.</exception>
     public void Save(Span<float> parameters)
     {
+        using var call = _calls.Enter();
         Layout.RequireLength(parameters);
         _network.Tensors.Values.CopyTo(parameters);
     }
 
     /// <inheritdoc/>
-    public void ScaleLearningRate(double factor) => _rule.Rate = _training.LearningRate * factor;
+    public void ScaleLearningRate(double factor)
+    {
+        using var call = _calls.Enter();
+        _rule.Rate = _training.LearningRate * factor;
+    }
 
     /// <inheritdoc/>
     public void SetCorrection(ReadOnlySpan<float> correction)
     {
+        using var call = _calls.Enter();
         if (!correction.IsEmpty)
         {
             Layout.RequireLength(correction);
@@ -93,8 +119,9 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     /// <inheritdoc/>
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
+        using var call = _calls.Enter();
         TorchRuntime.UseThreads(_training.Threads);
-        return new GradientPass(_network, _rule, Taps.Find(_network, taps));
+        return new GuardedPass(new GradientPass(_network, _rule, Taps.Find(_network, taps)), _calls);
     }
 
     /// <inheritdoc/>
@@ -102,6 +129,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     /// <exception cref="DatasetException">The rows do not match the features and classes that the model was opened for.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
         data.RequireFit(_network.FeatureCount, _network.ClassCount, _training.PredictsNumbers);
         if (data.Count == 0)
         {
@@ -123,14 +151,18 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     /// <exception cref="DatasetException">The rows do not match the features and classes that the model was opened for.</exception>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
         data.RequireFit(_network.FeatureCount, _network.ClassCount, _training.PredictsNumbers);
         TorchRuntime.UseThreads(_training.Threads);
         _scorer ??= new Scorer(_network, _training);
         return _scorer.Score(data, cancellationToken);
     }
 
-    /// <inheritdoc/>
-    public void Dispose()
+    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
+    public void Dispose() => _calls.Close();
+
+    private void Free()
     {
         _scorer?.Dispose();
         _feed?.Dispose();

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.MemoryMappedFiles;
 using System.Runtime.InteropServices;
+using FlameEdge.Waiting;
 using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Files;
@@ -9,6 +10,10 @@ namespace FlameEdge.Files;
 /// Maps a file into memory in parts. The pages of the previously read part are released, so a body of a gigabyte needs only a few
 /// megabytes.
 /// </summary>
+/// <remarks>
+/// Pinned memory stays mapped until it is unpinned, also after <see cref="Dispose"/>. A span has no end that could be noticed, so its
+/// reader must finish first.
+/// </remarks>
 internal sealed partial class MappedBody : IDisposable
 {
     // A multiple of every machine's page size, and of every element size.
@@ -83,18 +88,19 @@ internal sealed partial class MappedBody : IDisposable
 
     private sealed unsafe class Part : MemoryManager<byte>
     {
-        private readonly MemoryMappedViewAccessor _view;
         private readonly int _length;
-        private byte* _start;
+        private readonly byte* _start;
+        private readonly CallGuard _calls;
 
         public Part(MappedBody body, MemoryMappedViewAccessor view, long offset, int length)
         {
             Body = body;
             IsFirst = offset == 0;
-            _view = view;
             _length = length;
-            view.SafeMemoryMappedViewHandle.AcquirePointer(ref _start);
+            var handle = view.SafeMemoryMappedViewHandle;
+            handle.AcquirePointer(ref _start);
             _start += view.PointerOffset + offset;
+            _calls = new(body, handle.ReleasePointer);
         }
 
         public MappedBody Body { get; }
@@ -103,7 +109,7 @@ internal sealed partial class MappedBody : IDisposable
 
         public override Span<byte> GetSpan()
         {
-            ObjectDisposedException.ThrowIf(_start is null, this);
+            _calls.ThrowIfClosed();
             Body.Turn(this);
             return new Span<byte>(_start, _length);
         }
@@ -111,24 +117,22 @@ internal sealed partial class MappedBody : IDisposable
         /// <summary>Releases the part's pages. This is only a hint, so a failure costs only memory.</summary>
         public void Rest()
         {
-            if (_start is not null)
+            // After the mapping has ended, the addresses may belong to other memory, which the hint would erase.
+            if (_calls.TryEnter())
             {
                 _ = Advise((nint)_start, (nuint)_length, DoNotNeed);
+                _calls.Leave();
             }
         }
 
-        // The mapping never moves, so it needs no pinning.
-        public override MemoryHandle Pin(int elementIndex = 0) => new(_start + elementIndex);
-
-        public override void Unpin() { }
-
-        protected override void Dispose(bool disposing)
+        public override MemoryHandle Pin(int elementIndex = 0)
         {
-            if (disposing && _start is not null)
-            {
-                _start = null;
-                _view.SafeMemoryMappedViewHandle.ReleasePointer();
-            }
+            ObjectDisposedException.ThrowIf(!_calls.TryEnter(), Body);
+            return new(_start + elementIndex, pinnable: this);
         }
+
+        public override void Unpin() => _calls.Leave();
+
+        protected override void Dispose(bool disposing) => _calls.Close();
     }
 }

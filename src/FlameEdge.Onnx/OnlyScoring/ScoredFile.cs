@@ -6,6 +6,7 @@ using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Google.Protobuf;
 
 namespace FlameEdge.Onnx.OnlyScoring;
@@ -19,6 +20,7 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
     private readonly TrainingSpec _training;
     private readonly ScoredGraph _graph;
     private readonly ScoredSession _session;
+    private readonly CallGuard _calls;
 
     // A user's file gives measured values in their own unit, unless the job names their scale.
     private readonly bool _givesUnits;
@@ -49,6 +51,7 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
         }
 
         _session = new ScoredSession(_graph, name, outputs, training);
+        _calls = new(this, _session.Dispose);
     }
 
     /// <inheritdoc/>
@@ -89,6 +92,7 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
     /// <inheritdoc/>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
+        using var call = _calls.Enter();
         data.RequireFit(_session.Width, _outputs, _training.PredictsNumbers);
         _graph.Codes?.Require(data);
         var score = new ScoreCounter(_training, _outputs);
@@ -114,5 +118,5 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _session.Dispose();
+    public void Dispose() => _calls.Close();
 }

@@ -5,6 +5,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Telemetry;
+using FlameEdge.Waiting;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -22,6 +23,7 @@ internal sealed class OwnClassifier : IWindowClassifier
     private readonly float[] _probabilities;
     private readonly long[] _shape = [];
     private readonly int[]? _order;
+    private readonly CallGuard _calls;
 
     public OwnClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
@@ -37,6 +39,7 @@ internal sealed class OwnClassifier : IWindowClassifier
         Classes = classes;
         _probabilities = new float[classes.Count];
         _session = Sessions.Open(content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        _calls = new(this, Free);
         try
         {
             var outputs = _session
@@ -72,6 +75,7 @@ internal sealed class OwnClassifier : IWindowClassifier
     /// <inheritdoc/>
     public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window)
     {
+        using var call = _calls.Enter();
         try
         {
             using var input = OrtValue.CreateTensorValueFromMemory(
@@ -107,7 +111,9 @@ internal sealed class OwnClassifier : IWindowClassifier
     }
 
     /// <inheritdoc/>
-    public void Dispose()
+    public void Dispose() => _calls.Close();
+
+    private void Free()
     {
         _options.Dispose();
         _session.Dispose();

@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Training;
+using FlameEdge.Waiting;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -17,6 +19,11 @@ public sealed class Predictor : IDisposable
     private readonly RowInputs _inputs;
     private readonly RunOptions _options = Sessions.NewRunOptions();
     private readonly string _name;
+    private readonly string[] _output;
+    private readonly CallGuard _calls;
+
+    // It holds at most one set of inputs for each thread that has predicted at the same time.
+    private readonly ConcurrentQueue<OneRowInputs> _idle = new();
     private StandardFigures? _figures;
 
     private Predictor(PredictorFile file, string name)
@@ -28,6 +35,13 @@ public sealed class Predictor : IDisposable
         _name = name;
         _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         _inputs = new RowInputs(_session.InputNames, Description);
+        _output =
+        [
+            Description.PredictsInput ? PredictorGraph.Error
+            : Description.ScoredLabels.Count > 0 ? PredictorGraph.Values
+            : "probabilities",
+        ];
+        _calls = new(this, Free);
     }
 
     /// <summary>The bytes of the file.</summary>
@@ -59,6 +73,9 @@ public sealed class Predictor : IDisposable
     /// </remarks>
     public bool NeedsMeanAndDeviation => Description.Standardize == "local" && _figures is null;
 
+    /// <summary>The number of outputs for a row: one for each of <see cref="Labels"/>, or else of <see cref="Classes"/>.</summary>
+    internal int OutputCount => Labels.Count > 0 ? Labels.Count : Classes.Count;
+
     /// <summary>Opens a <c>predictor.onnx</c> file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path));
@@ -69,11 +86,14 @@ public sealed class Predictor : IDisposable
 
     /// <summary>Takes mean and deviation from these rows, for models that learned with <c>standardize: local</c>.</summary>
     /// <exception cref="InvalidOperationException">The model did not learn with local standardization, so it needs no figures.</exception>
-    public void StandardizeBy(IEnumerable<MeasuredRows> rows) =>
+    public void StandardizeBy(IEnumerable<MeasuredRows> rows)
+    {
+        _calls.ThrowIfClosed();
         _figures =
             Description.Standardize == "local"
                 ? LocalFigures.Of(Description, rows)
                 : throw new InvalidOperationException("the model has its own mean and deviation");
+    }
 
     /// <summary>Predicts the class of each row.</summary>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
@@ -96,7 +116,7 @@ public sealed class Predictor : IDisposable
         }
 
         var width = Classes.Count;
-        probabilities = Run(rows, "probabilities", width);
+        probabilities = Run(rows);
 
         var predictions = new Prediction[rows.Count];
         for (var row = 0; row < predictions.Length; row++)
@@ -115,19 +135,14 @@ public sealed class Predictor : IDisposable
     /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or its labels do not match its outputs.</exception>
     /// <exception cref="InvalidOperationException">The model predicts classes. Use <see cref="Predict(MeasuredRows)"/>.</exception>
     public float[] PredictNumbers(MeasuredRows rows) =>
-        Labels.Count > 0
-            ? Run(rows, Description.PredictsInput ? PredictorGraph.Error : PredictorGraph.Values, Labels.Count)
-            : throw new InvalidOperationException("the model gives classes, not measured values");
+        Labels.Count > 0 ? Run(rows) : throw new InvalidOperationException("the model gives classes, not measured values");
 
     /// <summary>True if an autoencoder's error is above its limit. Null for other models, without a limit, and for NaN.</summary>
     public bool? IsUnusual(float error) => Origin.Limit is { } limit && !float.IsNaN(error) ? error > (float)limit : null;
 
-    /// <inheritdoc/>
-    public void Dispose()
-    {
-        _options.Dispose();
-        _session.Dispose();
-    }
+    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
+    public void Dispose() => _calls.Close();
 
     /// <summary>Opens a file that has been checked.</summary>
     internal static Predictor Open(PredictorFile file, string name) => new(file, name);
@@ -142,35 +157,77 @@ public sealed class Predictor : IDisposable
             ? throw new InvalidOperationException("the model needs 'mean' and 'deviation' of this machine; call ScaleBy first")
             : this;
 
-    private float[] Run(MeasuredRows rows, string output, int width)
+    /// <summary>Computes the outputs for one row, and allocates little. It ignores <see cref="StandardizeBy"/>.</summary>
+    /// <param name="outputs">Receives <see cref="OutputCount"/> probabilities or measured values.</param>
+    /// <exception cref="ModelMismatchException">The file is damaged.</exception>
+    internal void PredictRow(ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts, Span<float> outputs)
     {
+        using var call = _calls.Enter();
+        var inputs = _idle.TryDequeue(out var idle) ? idle : new OneRowInputs(_session.InputNames, Description);
+        try
+        {
+            inputs.Fill(numbers, texts);
+            using var results = _session.Run(_options, inputs.Names, inputs.Values, _output);
+            ValuesOf(results[0], rows: 1).CopyTo(outputs);
+        }
+        catch (OnnxRuntimeException error)
+        {
+            throw CannotRun(error);
+        }
+        finally
+        {
+            _idle.Enqueue(inputs);
+        }
+    }
+
+    /// <summary>The most probable class of a row.</summary>
+    internal Prediction PredictionOf(ReadOnlySpan<float> probabilities)
+    {
+        var best = Scoring.ArgMax(probabilities);
+        return float.IsNaN(probabilities[best]) ? new(-1, "", 0) : new(best, Classes[best], probabilities[best]);
+    }
+
+    private float[] Run(MeasuredRows rows)
+    {
+        using var call = _calls.Enter();
         if (rows.Count == 0)
         {
             return [];
         }
 
         using var inputs = _inputs.Of(rows, _figures);
-        float[] values;
         try
         {
-            using var outputs = _session.Run(_options, inputs.Values, [output]);
-            values = outputs[0].GetTensorDataAsSpan<float>().ToArray();
+            using var results = _session.Run(_options, inputs.Values, _output);
+            return ValuesOf(results[0], rows.Count).ToArray();
         }
         catch (OnnxRuntimeException error)
         {
-            throw ModelFile.Damaged(_name, $"ONNX Runtime cannot run it ({error.Message.ReplaceLineEndings(" ").TrimEnd('.', ' ')})");
+            throw CannotRun(error);
         }
+    }
 
-        return values.Length == (long)rows.Count * width
+    private ReadOnlySpan<float> ValuesOf(OrtValue result, int rows)
+    {
+        var values = result.GetTensorDataAsSpan<float>();
+        return values.Length == (long)rows * OutputCount
             ? values
             : throw new ModelMismatchException(
-                $"the model has {values.Length / rows.Count} outputs and names {width} of them; the file is damaged, fetch it again"
+                $"the model has {values.Length / rows} outputs and names {OutputCount} of them; the file is damaged, fetch it again"
             );
     }
 
-    private Prediction PredictionOf(ReadOnlySpan<float> probabilities)
+    private ModelMismatchException CannotRun(OnnxRuntimeException error) =>
+        ModelFile.Damaged(_name, $"ONNX Runtime cannot run it ({error.Message.ReplaceLineEndings(" ").TrimEnd('.', ' ')})");
+
+    private void Free()
     {
-        var best = Scoring.ArgMax(probabilities);
-        return float.IsNaN(probabilities[best]) ? new(-1, "", 0) : new(best, Classes[best], probabilities[best]);
+        while (_idle.TryDequeue(out var inputs))
+        {
+            inputs.Dispose();
+        }
+
+        _options.Dispose();
+        _session.Dispose();
     }
 }

@@ -14,6 +14,9 @@ internal sealed class GradientPass : IGradientPass
     private readonly Action[] _removals;
     private readonly Tensor?[] _activations;
     private readonly Tensor?[] _gradients;
+    private readonly ManagedCopy[] _activationCopies;
+    private readonly ManagedCopy[] _gradientCopies;
+    private readonly ManagedCopy _parameterCopy = new();
     private Tensor? _logits;
 
     public GradientPass(Network network, StepRule rule, IReadOnlyList<(nn.Module<Tensor, Tensor> Module, bool IsInput)> taps)
@@ -22,10 +25,12 @@ internal sealed class GradientPass : IGradientPass
         _rule = rule;
         _activations = new Tensor?[taps.Count];
         _gradients = new Tensor?[taps.Count];
+        _activationCopies = [.. taps.Select(static _ => new ManagedCopy())];
+        _gradientCopies = [.. taps.Select(static _ => new ManagedCopy())];
         _removals = [.. taps.Select((point, tap) => Watch(point.Module, point.IsInput, tap))];
     }
 
-    public ReadOnlySpan<float> ParameterGradients => _network.Tensors.GradientValues;
+    public ReadOnlySpan<float> ParameterGradients => _parameterCopy.Of(_network.Tensors.GradientValues);
 
     public void Forward(ReadOnlyMemory<float> samples, Span<float> logits)
     {
@@ -48,7 +53,7 @@ internal sealed class GradientPass : IGradientPass
         ValuesOf(_logits).CopyTo(logits);
     }
 
-    public ReadOnlySpan<float> Activation(int tap) => ValuesOf(_activations[tap] ?? throw NoForward());
+    public ReadOnlySpan<float> Activation(int tap) => _activationCopies[tap].Of(ValuesOf(_activations[tap] ?? throw NoForward()));
 
     public void Backward(ReadOnlySpan<float> logitGradients)
     {
@@ -59,6 +64,7 @@ internal sealed class GradientPass : IGradientPass
         }
 
         using var scope = NewDisposeScope();
+        _parameterCopy.Outdate();
         _network.Tensors.Gradients.zero_();
         foreach (var activation in _activations)
         {
@@ -70,6 +76,7 @@ internal sealed class GradientPass : IGradientPass
         logits.backward([seed], retain_graph: true);
         for (var tap = 0; tap < _gradients.Length; tap++)
         {
+            _gradientCopies[tap].Outdate();
             _gradients[tap]?.Dispose();
             _gradients[tap] = _activations[tap] is { } activation
                 ? scope.Detach(activation.grad?.contiguous() ?? zeros(activation.shape))
@@ -78,7 +85,7 @@ internal sealed class GradientPass : IGradientPass
     }
 
     public ReadOnlySpan<float> ActivationGradient(int tap) =>
-        ValuesOf(_gradients[tap] ?? throw new InvalidOperationException("there was no backward pass yet"));
+        _gradientCopies[tap].Of(ValuesOf(_gradients[tap] ?? throw new InvalidOperationException("there was no backward pass yet")));
 
     public void Step(ReadOnlySpan<float> logitGradients)
     {
@@ -113,6 +120,7 @@ internal sealed class GradientPass : IGradientPass
         }
 
         _activations[tap] = activation;
+        _activationCopies[tap].Outdate();
         return activation.clone();
     }
 

@@ -33,6 +33,18 @@ public sealed class ScoredFileTests
     public void A_file_without_scores_for_each_row_is_refused(string head) =>
         Assert.Contains("must give float32", Assert.Throws<ModelMismatchException>(() => Open(head)).Message, StringComparison.Ordinal);
 
+    [Fact]
+    public void A_disposed_file_scores_nothing()
+    {
+        var file = Open("logits");
+        var rows = new Dataset("rows", [2], 2, new float[2], new int[1]);
+
+        file.Dispose();
+        file.Dispose();
+
+        Assert.Throws<ObjectDisposedException>(() => file.Evaluate(rows, CancellationToken.None));
+    }
+
     private static ScoredFile Open(string head)
     {
         var graph = new GraphProto { Name = "made" };

@@ -1,0 +1,5 @@
+using FlameEdge.Testing.Models;
+
+namespace FlameEdge.Torch.Tests;
+
+public sealed class DisposalTests() : DisposalContract(new TorchEngine());
