@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
+using FlameEdge.Rows;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -33,7 +35,7 @@ public static class FlameEdgeJob
         return Task.Run(() => new PackageRun(options, progress).RunAsync(options.Read(path), cancellationToken), cancellationToken);
     }
 
-    /// <summary>Runs a job that your program has created or changed, such as one from <c>FromCsv</c>.</summary>
+    /// <summary>Runs a job that your program has created or changed, such as one from <c>FromCsv</c> or <c>FromRows</c>.</summary>
     /// <inheritdoc cref="RunAsync(string, FlameEdgeJobOptions?, IProgress{RoundResult}?, CancellationToken)"/>
     /// <param name="job">The job.</param>
     /// <param name="options">The results folder, a broker and your own code; null for a run that keeps no files.</param>
@@ -49,7 +51,7 @@ public static class FlameEdgeJob
         ArgumentNullException.ThrowIfNull(job);
         options ??= new();
         return options.Overrides.Count == 0
-            ? Task.Run(() => new PackageRun(options, progress).RunAsync(Expansion.Expand(job), cancellationToken), cancellationToken)
+            ? Task.Run(() => new PackageRun(options, progress).RunAsync(options.PlanOf(job), cancellationToken), cancellationToken)
             : throw new ArgumentException("Overrides change a job file. Change the job itself: job with { … }", nameof(options));
     }
 
@@ -86,6 +88,54 @@ public static class FlameEdgeJob
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentNullException.ThrowIfNull(model);
         return new CsvJob(PathsOf(files), label, model).Read();
+    }
+
+    /// <summary>Creates a job that learns to predict a column of rows that your code gives.</summary>
+    /// <remarks>The last fifth of the rows of each class is held out to test the model, so give the oldest rows first.</remarks>
+    /// <typeparam name="TRow">
+    /// A type with a public property for each column, or a dictionary of values by column name. Values are as for
+    /// <see cref="FlameEdgeModel.Predict(IReadOnlyDictionary{string, object})"/>.
+    /// </typeparam>
+    /// <param name="rows">The rows. Each run of the job enumerates them once, on the thread pool.</param>
+    /// <param name="label">The column to predict.</param>
+    /// <param name="options">The model and the columns; null to learn classes with trees, from all columns of numbers.</param>
+    /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>.</returns>
+    /// <exception cref="ArgumentException">A key of <see cref="RowsOptions.Settings"/> is not one for columns.</exception>
+    /// <exception cref="TopologyException">The options do not make a valid job.</exception>
+    public static JobSpec FromRows<[DynamicallyAccessedMembers(RecordRows.Members)] TRow>(
+        IAsyncEnumerable<TRow> rows,
+        string label,
+        RowsJobOptions? options = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(rows);
+        return FromRows(new Dictionary<string, IAsyncEnumerable<TRow>>(StringComparer.Ordinal) { ["rows"] = rows }, label, options);
+    }
+
+    /// <summary>Creates a job in which several trainers learn to predict a column of rows that your code gives.</summary>
+    /// <inheritdoc cref="FromRows{TRow}(IAsyncEnumerable{TRow}, string, RowsJobOptions?)"/>
+    /// <param name="trainers">
+    /// The rows of each trainer, by a name of 1 to 36 characters of a-z, 0-9 and dashes. They are enumerated one after the other.
+    /// </param>
+    /// <param name="label">The column to predict.</param>
+    /// <param name="options">The model and the columns; null to learn classes with trees, from all columns of numbers.</param>
+    public static JobSpec FromRows<[DynamicallyAccessedMembers(RecordRows.Members)] TRow>(
+        IReadOnlyDictionary<string, IAsyncEnumerable<TRow>> trainers,
+        string label,
+        RowsJobOptions? options = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(trainers);
+        ArgumentException.ThrowIfNullOrWhiteSpace(label);
+        foreach (var (name, rows) in trainers)
+        {
+            NamedDatasets.RequireName(name);
+            ArgumentNullException.ThrowIfNull(rows, nameof(trainers));
+        }
+
+        return trainers.Count > 0
+            ? RowsJob.Of(trainers, label, options ?? new())
+            : throw new ArgumentException("There are no trainers. Give the rows of at least one", nameof(trainers));
     }
 
     private static string[] PathsOf(IEnumerable<string> files)

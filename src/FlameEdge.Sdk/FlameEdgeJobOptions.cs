@@ -1,12 +1,15 @@
+using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
+using FlameEdge.Rows;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge;
@@ -16,6 +19,8 @@ namespace FlameEdge;
 /// </summary>
 public sealed class FlameEdgeJobOptions : IKindOwner
 {
+    private readonly NamedDatasets _datasets = new();
+
     /// <summary>Folder for the results and the state of the run; null for a temporary one that is deleted with the result.</summary>
     public string? Folder { get; set; }
 
@@ -55,17 +60,61 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     /// <summary>The roles and engines of the run.</summary>
     internal HostParts Parts => HostParts.With(Roles, [.. Engines]);
 
+    /// <summary>
+    /// Gives the job a table that your code reads. The job refers to it as a fleet's job refers to data on board: by its name under
+    /// <c>datasets</c>, or with <c>onBoard</c>.
+    /// </summary>
+    /// <typeparam name="TRow">A type with a public property for each column, or a dictionary of values by column name.</typeparam>
+    /// <param name="name">The dataset's name: 1 to 36 characters of a-z, 0-9 and dashes.</param>
+    /// <param name="label">The column to predict. It holds classes, or measured values for a job with <c>predict: number</c>.</param>
+    /// <param name="rows">All rows, oldest first. Each run enumerates them once, and one dataset after the other.</param>
+    /// <param name="configure">Chooses the columns.</param>
+    /// <returns>These options.</returns>
+    /// <exception cref="ArgumentException">The name is taken or not valid, or an option is not valid.</exception>
+    public FlameEdgeJobOptions AddRows<[DynamicallyAccessedMembers(RecordRows.Members)] TRow>(
+        string name,
+        string label,
+        IAsyncEnumerable<TRow> rows,
+        Action<RowsOptions>? configure = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(rows);
+        _datasets.AddRows(name, label, _ => rows, configure);
+        return this;
+    }
+
+    /// <summary>The workers of a job, with the rows of <see cref="AddRows"/>.</summary>
+    /// <exception cref="TopologyException">The job and these rows do not fit together.</exception>
+    internal JobPlan PlanOf(JobSpec job) => Expansion.Expand(JobRows.Bind(job, _datasets));
+
     /// <summary>Reads the job file at <paramref name="path"/> with these options.</summary>
     /// <exception cref="TopologyException">The job is invalid.</exception>
     internal JobPlan Read(string path)
     {
         var parts = Parts; // The job file can name these engines too.
+        var roles = ChosenWorkers.RolesOf([.. Workers]);
         var reading = new JobSource(YamlSpecReader.Read, Kinds).Read(
             path,
             [.. Overrides.Select(static value => $"{value.Key}={value.Value}")],
             parts.Roles.Names,
-            ChosenWorkers.RolesOf([.. Workers])
+            roles
         );
-        return reading.Plan ?? throw new TopologyException(string.Join('\n', reading.Found.All));
+        var plan = reading.Plan ?? throw new TopologyException(string.Join('\n', reading.Found.All));
+        if (_datasets.All.Count == 0)
+        {
+            return plan;
+        }
+
+        if (reading.Text is null || JobRows.Fill(reading.Text, _datasets) is not { } filled)
+        {
+            return PlanOf(plan.Job);
+        }
+
+        var problems = new SpecProblems();
+        var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!; // A file has a folder.
+        return PlanOf(
+            JobReader.Read(filled, folder, [], parts.Roles.Names, Kinds, problems, roles)
+                ?? throw new TopologyException(string.Join('\n', problems.All))
+        );
     }
 }

@@ -84,7 +84,12 @@ public sealed record DatasetSpec
 
     /// <summary>Every file that the dataset names.</summary>
     internal IEnumerable<string> Files =>
-        Standardize.Pool.Prepend(Source).OfType<SourceSpec>().SelectMany(source => source.Paths.Append(source.LabelsPath)).OfType<string>();
+        Standardize
+            .Pool.Prepend(Source)
+            .OfType<SourceSpec>()
+            .Where(static source => source.Code is null)
+            .SelectMany(source => source.Paths.Append(source.LabelsPath))
+            .OfType<string>();
 
     /// <summary>Returns a copy for a job that predicts this.</summary>
     internal DatasetSpec For(PredictionKind kind) =>
@@ -94,6 +99,22 @@ public sealed record DatasetSpec
             PredictsNumbers = kind is PredictionKind.Number or PredictionKind.Classes,
             Source = Source?.For(kind),
             Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled.For(kind))] },
+        };
+
+    /// <summary>Returns this dataset of an agent or a program with the settings of a job that only names it.</summary>
+    /// <param name="asked">The job's dataset.</param>
+    /// <param name="standardize">The job's standardization, which is used if it asks for one.</param>
+    internal DatasetSpec As(DatasetSpec asked, StandardizeSpec standardize) =>
+        For(asked.Predicts) with
+        {
+            Standardize = standardize.Kind == "none" ? Standardize : standardize,
+            HoldOut = asked.HoldOut,
+            IsScored = asked.IsScored,
+            ReportsSums = asked.ReportsSums,
+            HasFormerRules = asked.HasFormerRules,
+            ModelInputs = asked.ModelInputs,
+            ModelSample = asked.ModelSample,
+            TakesPlanes = asked.TakesPlanes,
         };
 
     /// <summary>Returns a copy in which the given folder controls access to all files.</summary>
@@ -121,6 +142,9 @@ public sealed record SourceSpec
 
     /// <summary>The custom format; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
+
+    /// <summary>The rows that a program's code gives in place of a csv file, whose name is the only path; null for files.</summary>
+    internal CodeRows? Code { get; init; }
 
     /// <summary>The files, which are read in order, or the folders of pictures or recordings. A <c>.gz</c> file is unpacked.</summary>
     public IReadOnlyList<string> Paths { get; init; } = [];

@@ -43,9 +43,18 @@ internal static class OwnRows
         catch (Exception error) when (error is not (DatasetException or OutOfMemoryException))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            throw Failed(kind, source, error);
+            throw FailedInCode(kind.Name, error);
         }
     }
+
+    /// <summary>The error for an exception of the code that reads a dataset's rows.</summary>
+    public static DatasetException FailedInCode(string dataset, Exception error) =>
+        SourceFile.Fault(
+            dataset,
+            $"the code that reads this dataset failed with {error.GetType().Name:shown}: {error.Message.TrimEnd('.')}. "
+                + $"Correct the program that adds it",
+            error
+        );
 
     private static HeldRows Checked(OwnKind kind, SourceSpec source, Dataset? rows) =>
         rows switch
@@ -54,9 +63,13 @@ internal static class OwnRows
             { HasNumbers: true } => throw Fault(
                 kind,
                 source,
-                $"gave measured values as labels, but must give classes; correct the program that adds it"
+                $"gave measured values as labels, but must give classes; give named rows with AddRows, or a csv file"
             ),
-            _ when source.PredictsNumbers => throw Fault(kind, source, $"has classes only, and the job learns measured values; use csv"),
+            _ when source.PredictsNumbers => throw Fault(
+                kind,
+                source,
+                $"has classes only, and the job learns measured values; use csv or AddRows"
+            ),
             _ => HeldRows.Of(rows),
         };
 
@@ -75,5 +88,7 @@ internal static class OwnRows
     }
 
     private static DatasetException Fault(OwnKind kind, SourceSpec source, DataText what, Exception? inner = null) =>
-        SourceFile.Fault(source.Paths is [var first, ..] ? first : kind.Name, $"the {kind.Title:shown} {what}", inner);
+        kind.Create is Func<CancellationToken, Task<Dataset>>
+            ? SourceFile.Fault(kind.Name, $"the code that reads this dataset {what}", inner)
+            : SourceFile.Fault(source.Paths is [var first, ..] ? first : kind.Name, $"the {kind.Title:shown} {what}", inner);
 }

@@ -22,7 +22,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         var file = options.ConfigurationFile is { } path ? ConfigSources.LayersOf(path) : [];
         var host = parts.Configuration.ReadAgent();
         var code = OfCode([.. file, host]);
-        var overrides = new HostOverrides { Datasets = parts.Datasets.Items };
+        var overrides = new HostOverrides { Datasets = parts.Datasets.All };
         ConfigLayer[] layers = [parts.Configuration.ReadAgentsBroker(parts.ReadMqtt()), .. file, host, code];
         var named = new AgentConfiguration(layers, parts.Program.Roles.Kinds, overrides);
         return new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, overrides);

@@ -1,6 +1,7 @@
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
+using FlameEdge.Rows;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 
@@ -43,7 +44,7 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
 
     /// <summary>The datasets that the host's code provides.</summary>
-    public HostedDatasets Datasets => field ??= new(roles.Kinds, () => Services);
+    public NamedDatasets Datasets { get; } = new();
 
     /// <summary>
     /// Reads the MQTT options of the host's services. The default broker is the embedded one, which has an address after it has started.

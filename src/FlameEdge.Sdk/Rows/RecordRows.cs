@@ -36,6 +36,10 @@ internal static class RecordRows
             _ => new RecordRow<T>(row),
         };
 
+    /// <summary>True if the members of a type are its columns. False for a dictionary and others that name their values themselves.</summary>
+    public static bool IsRecord<T>() =>
+        !typeof(T).IsAssignableTo(typeof(IEnumerable)) && !typeof(T).IsAssignableTo(typeof(IDataRecord)) && typeof(T) != typeof(JsonNode);
+
     private static ArgumentException NoRow(object row, string why) =>
         new($"The {row.GetType().Name} {why}. Give a dictionary, or a record with a property for each column", nameof(row));
 

@@ -90,6 +90,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The deviation for each value of <see cref="Mean"/>.</summary>
     public IReadOnlyList<string> Deviation { get; init; } = [];
 
+    /// <summary>Sets further keys of the entry under <c>datasets</c>; null for none.</summary>
+    public Action<SpecMapping>? ChangeEntry { get; init; }
+
     private SpecPosition Position => new(Origin);
 
     /// <summary>The job, ready to run.</summary>
@@ -105,6 +108,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     public SpecMapping Tree()
     {
         var files = DeviceFiles.Of(Paths);
+        var entry = Entry(files);
+        ChangeEntry?.Invoke(entry);
         var learningRate =
             Model.NewLastLayer == true ? LastLayerLearningRate
             : IsDeep ? DeepLearningRate
@@ -120,7 +125,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                 : null
             ),
             ("topology", Star()),
-            ("datasets", List([Entry(files)])),
+            ("datasets", List([entry])),
             ("model", ModelNode()),
             (
                 "training",

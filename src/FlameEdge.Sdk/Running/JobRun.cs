@@ -1,6 +1,7 @@
 using FlameEdge.Agent.Reading;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Data.Code;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Telemetry;
@@ -91,7 +92,8 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     {
         var notices = await NoticesAsync(fleet, cancellationToken);
         var events = await EventsAsync(fleet, cancellationToken);
-        var loader = new DatasetLoader();
+        using var fetched = new FetchedSources(folder.Path, request.Time);
+        var loader = new DatasetLoader(fetched);
         await using var telemetry = await TelemetryAsync(fleet, folder, cancellationToken);
         var setup = new JobSetup
         {

@@ -7,8 +7,8 @@ internal sealed class CellReader : IDisposable
 {
     private readonly string _path;
     private readonly CsvForm _form;
-    private readonly FileStream _file;
-    private readonly Stream _unpacked;
+    private readonly FileStream? _file;
+    private readonly Stream? _unpacked;
     private readonly CsvRecords _records;
 
     /// <summary>Starts before the first row.</summary>
@@ -23,11 +23,19 @@ internal sealed class CellReader : IDisposable
         _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);
     }
 
+    /// <summary>Starts before the first of these records, and disposes them at the end.</summary>
+    public CellReader(string path, CsvForm form, CsvRecords records)
+    {
+        _path = path;
+        _form = form;
+        _records = records;
+    }
+
     /// <summary>The cells of some rows, given in ascending order. It ends early if the file has become shorter.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
-    public static IEnumerable<IReadOnlyList<string>> Of(DataFolder folder, string path, CsvForm form, int[] rows)
+    public static IEnumerable<IReadOnlyList<string>> Of(Func<CellReader> open, int[] rows)
     {
-        using var reader = new CellReader(folder, path, form);
+        using var reader = open();
         for (var at = 0; at < rows.Length && reader.Read(rows[at] - (at == 0 ? 0 : rows[at - 1] + 1)) is { } cells; at++)
         {
             yield return cells;
@@ -54,7 +62,7 @@ internal sealed class CellReader : IDisposable
     public void Dispose()
     {
         _records.Dispose();
-        _unpacked.Dispose();
-        _file.Dispose();
+        _unpacked?.Dispose();
+        _file?.Dispose();
     }
 }

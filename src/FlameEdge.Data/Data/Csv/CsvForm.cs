@@ -23,6 +23,9 @@ internal sealed record CsvForm(
     /// <summary>False if the columns are named by their position.</summary>
     public bool HasHeader { get; init; } = true;
 
+    /// <summary>True if a record may lack its last cells, because later rows have added columns.</summary>
+    public bool MayLackCells { get; init; }
+
     /// <summary>True for a record below the header that is not blank.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());
 

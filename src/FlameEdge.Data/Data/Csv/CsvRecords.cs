@@ -31,6 +31,9 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>The source line of each record if this text was generated from another file; otherwise null.</summary>
     public IReadOnlyList<int>? Lines { private get; init; }
 
+    /// <summary>True if <see cref="Line"/> is the number of the record, also after cells with line ends.</summary>
+    public bool CountsRecords { private get; init; }
+
     /// <summary>The line on which the current record starts, counted from 1.</summary>
     public int Line { get; private set; }
 
@@ -68,7 +71,7 @@ internal sealed class CsvRecords : IDisposable
             return false;
         }
 
-        for (var column = 0; _nextLine > Line + 1 && column < Count; column++)
+        for (var column = 0; !CountsRecords && _nextLine > Line + 1 && column < Count; column++)
         {
             _ = this[column];
         }
@@ -79,7 +82,10 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>Moves to the next record without checking quotes, for a text that may end in the middle of a record.</summary>
     public bool ReadUnchecked()
     {
-        Line = Lines is null ? _nextLine : Lines.ElementAtOrDefault(_record++);
+        Line =
+            CountsRecords ? ++_record
+            : Lines is null ? _nextLine
+            : Lines.ElementAtOrDefault(_record++);
         Count = 0;
         if (!MoveNext())
         {

@@ -125,7 +125,7 @@ internal sealed class CsvTable
             var marks = spec.DecimalMark is null ? table.Settled(form.Marks) : form.Marks;
             if (reading == MaxReadings || table._numbers.Values.All(column => (marks[column.Index] ?? '.') == column.Mark))
             {
-                table._cells = rows => CellReader.Of(folder, path, form, Array.ConvertAll(rows, row => row * step));
+                table._cells = rows => CellReader.Of(() => new(folder, path, form), Array.ConvertAll(rows, row => row * step));
                 return (table, form);
             }
 
@@ -162,6 +162,22 @@ internal sealed class CsvTable
         var table = new CsvTable(path, columns, rows.Form, spec);
         table.ReadRows(records, rows.Form);
         table._cells = wanted => rows.Cells.Where((_, row) => Array.BinarySearch(wanted, row) >= 0);
+        return table;
+    }
+
+    /// <summary>Creates a table from records whose form is known.</summary>
+    /// <param name="open">Starts before the first record. It is called again when the cells of rows are needed.</param>
+    public static CsvTable Of(string path, CsvForm form, Func<CsvRecords> open, CsvColumns columns, CsvSpec spec)
+    {
+        using var records = open();
+        var table = new CsvTable(path, columns, form, spec);
+        table.ReadRows(records, form);
+        foreach (var column in table._numbers.Values)
+        {
+            column.IsSettled = form.Marks[column.Index] is not null;
+        }
+
+        table._cells = rows => CellReader.Of(() => new(path, form, open()), rows);
         return table;
     }
 
@@ -322,7 +338,7 @@ internal sealed class CsvTable
                 continue;
             }
 
-            if (records.Count != Columns.Count)
+            if (records.Count != Columns.Count && !form.MayLackCells)
             {
                 RequireWidth(records);
             }

@@ -1,4 +1,5 @@
 using FlameEdge.Data;
+using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
 using FlameEdge.Data.Samples;
@@ -12,7 +13,7 @@ namespace FlameEdge.Models.Loading;
 /// <remarks>
 /// Thread-safe. One instance serves a process. Parsed files, generated rows and pooled statistics are computed once, and cached while they
 /// fit <paramref name="cacheBytes"/>. A file that changes on disk is read again. A dataset copies its rows, so it holds no reference to the
-/// cache. Equal descriptions give equal datasets, bit for bit, in every process.
+/// cache. Equal descriptions give equal datasets, bit for bit, in every process. An instance reads rows from a program's code only once.
 /// </remarks>
 /// <param name="cacheBytes">Memory for shared sources, in bytes; 256 MiB by default.</param>
 public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBytes)
@@ -27,12 +28,13 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private static readonly string[] s_standardizeKinds = ["none", "local", "pooled", "given"];
 
-    private readonly SourceTables _sources = new(new SharedCache(cacheBytes));
+    private readonly SourceTables _sources = new(new SharedCache(cacheBytes), new(folder: null, TimeProvider.System));
 
-    private DatasetLoader(SourceTables sources)
+    /// <summary>Creates the loader of one run, which keeps the rows of a program's code in <paramref name="fetched"/>.</summary>
+    internal DatasetLoader(FetchedSources fetched)
         : this(0)
     {
-        _sources = sources;
+        _sources = new(new SharedCache(DefaultCacheBytes), fetched);
     }
 
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
@@ -132,8 +134,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// The source is missing, broken or does not match the dataset's settings. The message names the place and the remedy.
     /// </exception>
     public Dataset LoadReleased(DatasetSpec dataset) =>
-        dataset.Source is { Window: not null } or { Ignore.Count: > 0 } or { HasSamples: true }
-            ? Load(dataset) // Version 6f28c15 did not know 'window', 'ignore' and these formats.
+        dataset.Source is { Window: not null } or { Ignore.Count: > 0 } or { HasSamples: true } or { Code: not null }
+            ? Load(dataset) // Version 6f28c15 did not know 'window', 'ignore', these formats and rows from code.
             : Cut(
                 dataset,
                 _sources.OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
@@ -164,14 +166,10 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// <summary>Runs <paramref name="read"/> on the thread pool. Rows that a program's code fetches are awaited first.</summary>
     internal async Task<T> ReadAsync<T>(DatasetSpec dataset, Func<DatasetLoader, T> read, CancellationToken cancellationToken)
     {
-        var loader = this;
-        if (dataset.Source is { Own: { Create: Func<CancellationToken, Task<Dataset>> } kind } source)
-        {
-            loader = new(await _sources.FetchAsync(kind, source, cancellationToken));
-        }
+        await _sources.Fetched.FetchAsync(dataset, cancellationToken);
 
         // A custom format may never return. Its worker must still be able to stop.
-        var reading = Task.Run(() => loader.Read(dataset, read, cancellationToken), cancellationToken);
+        var reading = Task.Run(() => Read(dataset, read, cancellationToken), cancellationToken);
         return await (dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken));
     }
 

@@ -9,8 +9,9 @@ namespace FlameEdge.Data.Loading;
 internal static class SourceKey
 {
     /// <summary>The key of a source, the state of its files included.</summary>
-    public static string Of(SourceSpec source) =>
-        Of(source, path => source.HasSamples ? SampleSources.Stamp(source, path) : SourceFile.Stamp(source.Folder, path));
+    public static string Of(SourceSpec source) => Of(source, path => source.Code is not null ? $"code|{path}"
+            : source.HasSamples ? SampleSources.Stamp(source, path)
+            : SourceFile.Stamp(source.Folder, path));
 
     /// <summary>The key of a source, in which <paramref name="file"/> gives the text for each path.</summary>
     public static string Of(SourceSpec source, Func<string, string> file)

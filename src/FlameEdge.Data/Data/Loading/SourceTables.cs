@@ -1,3 +1,4 @@
+using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Vibration;
@@ -9,21 +10,16 @@ using FlameEdge.Topology;
 namespace FlameEdge.Data.Loading;
 
 /// <summary>Opens a source of any format as a table of rows. It caches what it reads or generates. Thread-safe.</summary>
-/// <param name="fetched">Rows that were fetched before a call began. They are held here, because the cache may evict them.</param>
-internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows)? fetched = null)
+/// <param name="fetched">Holds the rows of a program's code, which cannot be read again if the cache evicts them.</param>
+internal sealed class SourceTables(SharedCache cache, FetchedSources fetched)
 {
     private static readonly string[] s_formats = ["csv", "idx", "vibration", .. SampleFormats.All];
 
     /// <summary>The cache of the sources. Figures that are computed from them share its memory.</summary>
     public SharedCache Cache => cache;
 
-    /// <summary>Awaits the rows that a program's code fetches. Returns an instance that holds them and shares this cache.</summary>
-    public async Task<SourceTables> FetchAsync(OwnKind kind, SourceSpec source, CancellationToken cancellationToken)
-    {
-        var key = KeyOf(kind, source);
-        var rows = cache.Find<RowTable>(key) ?? await OwnRows.FetchAsync(kind, source, cancellationToken);
-        return new SourceTables(cache, (key, cache.Get(key, () => rows, BytesOf)));
-    }
+    /// <summary>The rows that a program's code has given.</summary>
+    public FetchedSources Fetched => fetched;
 
     /// <summary>Opens a source, and cuts it into windows if it asks for them.</summary>
     public RowTable Open(SourceSpec source, SignalCuts cuts)
@@ -36,7 +32,8 @@ internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows
         var rows = Data.Csv.CsvRows.Open(
             Checked(source),
             cuts.Column,
-            (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
+            (path, columns, spec) =>
+                source.Code is null ? ReadCsv(source.Folder, path, columns, spec) : ReadCode(source, path, columns, spec),
             (timed, table) => Order(timed, table, cuts.Column)
         );
         return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
@@ -46,11 +43,12 @@ internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows
     public RowTable OpenReleased(SourceSpec source, string? partColumn) =>
         Checked(source).Format switch
         {
+            "csv" when source.Code is not null => Open(source, new SignalCuts(partColumn)),
             "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
             "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
             "vibration" => VibrationRows.Open(source, GenerateSite),
             _ when source.HasSamples => SampleSources.Open(source, cache),
-            _ when source.Own is { } own => fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
+            _ when source.Own is { } own => FetchedSources.IsOfCode(source) ? fetched.Of<RowTable>(source) : ReadOwn(own, source),
             _ => throw new DatasetException(
                 $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
             ),
@@ -88,6 +86,17 @@ internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows
             () => Data.Csv.CsvTable.Read(folder, path, columns, spec),
             table => table.Bytes
         );
+
+    private Data.Csv.CsvTable ReadCode(SourceSpec source, string name, Data.Csv.CsvColumns columns, CsvSpec spec)
+    {
+        var rows = fetched.Of<CopiedRows>(source);
+        return Cached(
+            $"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} code|{name}",
+            name,
+            () => rows.Read(columns, spec),
+            table => table.Bytes
+        );
+    }
 
     private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
         Cached(

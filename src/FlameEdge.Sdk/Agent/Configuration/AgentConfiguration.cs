@@ -36,10 +36,7 @@ internal sealed class AgentConfiguration
                     .Keys.Where(path => HostOverrides.RefusalOf(path) is not null)
                     .Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostOverrides.RefusalOf(path)}"))
             );
-            Settings.Datasets = Settings
-                .Datasets.Concat(DatasetDeclarations.Read(host.Datasets, Settings.DataFolder, new(), kinds))
-                .DistinctBy(dataset => dataset.Key)
-                .ToDictionary();
+            Settings.Datasets = Settings.Datasets.Concat(host.Datasets).DistinctBy(dataset => dataset.Key).ToDictionary();
         }
 
         if (SensorBrokerKeys.ProblemOf(Settings, Values) is { } unfit && !problems.Exists(known => known.Key == unfit.Key))

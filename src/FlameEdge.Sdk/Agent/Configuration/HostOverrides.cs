@@ -1,4 +1,4 @@
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 
@@ -7,8 +7,8 @@ internal sealed record HostOverrides
 {
     private static readonly string[] s_kept = ["logLevel"];
 
-    /// <summary>The datasets that the program's code provides, written as in a job file.</summary>
-    public required SpecSequence Datasets { get; init; }
+    /// <summary>The datasets that the program's code provides.</summary>
+    public required IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; init; }
 
     /// <summary>The reason why a key cannot be set; null if it can be set.</summary>
     public static string? RefusalOf(string path) =>

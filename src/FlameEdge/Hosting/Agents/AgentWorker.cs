@@ -207,7 +207,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             await using var watch = new RunWatch(_core, _job, this, plan, _state, log);
             _handover = watch.Handover;
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
-            var runner = new JobRunner(SetupOf(plan, started, backends, log, watch) with { Start = start });
+            using var ofCode = new CodeDatasets(_core.Setup.Loops.StateFolder, _core.Setup.Time);
+            var runner = new JobRunner(SetupOf(plan, started, backends, log, watch, ofCode) with { Start = start });
             SetReport(WorkPhase.Running, null);
             var run = ReadingBudget.Within(_core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
             await GuardAsync(run, runner, plan, stop);
@@ -366,7 +367,14 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    private JobSetup SetupOf(JobPlan plan, WorkOrder started, IReadOnlyList<IChannelBackend> backends, WorkerLog log, RunWatch watch)
+    private JobSetup SetupOf(
+        JobPlan plan,
+        WorkOrder started,
+        IReadOnlyList<IChannelBackend> backends,
+        WorkerLog log,
+        RunWatch watch,
+        CodeDatasets ofCode
+    )
     {
         var data = started.Data!; // The data are set together with the plan, so they are not null.
         var readable = Readable(plan, data);
@@ -377,9 +385,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Workers = [Id],
             Roles = _core.Setup.Roles,
             Engines = _core.Setup.Engines,
-            LoadAsync = (spec, token) => shared.GuardAsync(() => _core.Setup.LoadAsync(data.Resolve(spec), token)),
+            LoadAsync = (spec, token) => shared.GuardAsync(() => ofCode.LoadAsync(data.Resolve(spec), _core.Setup.LoadAsync, token)),
             Datasets = _core.Setup.Datasets is { } datasets
-                ? new DeviceDatasets(datasets, data, shared, _job.Warnings) { Lacks = LacksData }
+                ? new DeviceDatasets(datasets, ofCode, data, shared, _job.Warnings) { Lacks = LacksData }
                 : null,
             Lacks = Lacks,
             LearnedAsync = LearnedAsync,

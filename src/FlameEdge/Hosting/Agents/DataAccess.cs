@@ -45,18 +45,7 @@ internal sealed class DataAccess(
         if (dataset.Source is null)
         {
             var id = OwnOf(dataset);
-            return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own
-                    ? own.For(dataset.Predicts) with
-                    {
-                        Standardize = dataset.Standardize.Kind == "none" ? own.Standardize : Pooled(dataset),
-                        HoldOut = dataset.HoldOut,
-                        IsScored = dataset.IsScored,
-                        ReportsSums = dataset.ReportsSums,
-                        HasFormerRules = dataset.HasFormerRules,
-                        ModelInputs = dataset.ModelInputs,
-                        ModelSample = dataset.ModelSample,
-                        TakesPlanes = dataset.TakesPlanes,
-                    }
+            return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? own.As(dataset, Pooled(dataset))
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException(
                     $"dataset '{id}' is not on this gateway; declare it under datasets or telemetry in the agent's configuration"

@@ -7,9 +7,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Reads a job's datasets on one agent. Its reports and errors are safe to log and send.</summary>
-internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults, DataWarnings warnings)
-    : IDescribedDatasets,
-        IFollowedDatasets
+internal sealed class DeviceDatasets(
+    IDescribedDatasets datasets,
+    CodeDatasets ofCode,
+    DataAccess access,
+    DataFaults faults,
+    DataWarnings warnings
+) : IDescribedDatasets, IFollowedDatasets
 {
     /// <summary>
     /// Called with a description of what the agent lacks while a live job waits for windows, or with null if it lacks nothing.
@@ -37,7 +41,7 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
         faults.GuardAsync(async () =>
         {
             var own = access.Resolve(dataset);
-            var survey = datasets.SurveyAsync(own, cancellationToken);
+            var survey = ofCode.Or(datasets, own).SurveyAsync(own, cancellationToken);
             if (own.IsLive && !survey.IsCompleted)
             {
                 Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
@@ -56,7 +60,11 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        faults.GuardAsync(async () => Shared(await datasets.LoadAsync(access.Resolve(dataset), description, cancellationToken)));
+        faults.GuardAsync(async () =>
+        {
+            var own = access.Resolve(dataset);
+            return Shared(await ofCode.Or(datasets, own).LoadAsync(own, description, cancellationToken));
+        });
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>

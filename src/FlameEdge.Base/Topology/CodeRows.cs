@@ -1,0 +1,21 @@
+namespace FlameEdge.Topology;
+
+/// <summary>Named rows that a program's code gives in place of a file.</summary>
+/// <param name="name">The dataset's name, which messages give in place of a file's.</param>
+/// <param name="read">Starts one reading of all rows.</param>
+internal sealed class CodeRows(string name, Func<CancellationToken, IAsyncEnumerable<IReadOnlyDictionary<string, object?>>> read)
+{
+    /// <summary>A query of a large table may take minutes before its first row.</summary>
+    public static TimeSpan UsualTimeout { get; } = TimeSpan.FromMinutes(10);
+
+    public string Name => name;
+
+    /// <summary>The reading fails if no row comes for this long.</summary>
+    public TimeSpan Timeout { get; init; } = UsualTimeout;
+
+    /// <summary>The members of the program's record type that cannot be columns.</summary>
+    public IReadOnlyList<string> LeftOut { get; init; } = [];
+
+    /// <summary>Starts one reading of all rows.</summary>
+    public IAsyncEnumerable<IReadOnlyDictionary<string, object?>> ReadAsync(CancellationToken cancellationToken) => read(cancellationToken);
+}

@@ -1,0 +1,33 @@
+using System.Diagnostics.CodeAnalysis;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+using FlameEdge.Writing;
+
+namespace FlameEdge.Rows;
+
+/// <summary>Builds the job that would learn from the same rows in csv files.</summary>
+internal static class RowsJob
+{
+    /// <param name="trainers">The rows of each trainer, by a valid name.</param>
+    /// <exception cref="ArgumentException">A key of the settings is not one for columns.</exception>
+    /// <exception cref="Diagnostics.TopologyException">The options do not make a valid job.</exception>
+    public static JobSpec Of<[DynamicallyAccessedMembers(RecordRows.Members)] T>(
+        IReadOnlyDictionary<string, IAsyncEnumerable<T>> trainers,
+        string label,
+        RowsJobOptions options
+    )
+    {
+        var entry = RowsEntry.Of<T>(options);
+        var rows = trainers.ToDictionary(static one => one.Key, one => entry.RowsOf(one.Key, _ => one.Value), StringComparer.Ordinal);
+        var job = new CsvJob([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
+        {
+            Origin = "the job of FromRows",
+            PredictsNumbers = options.PredictsNumbers,
+            ChangeEntry = keys => entry.AddTo(keys, SpecJson.Escaped),
+        }.Read();
+        return job with
+        {
+            Datasets = job.Datasets.ToDictionary(static one => one.Key, one => RowsEntry.Bound(one.Value, name => rows[name])),
+        };
+    }
+}
