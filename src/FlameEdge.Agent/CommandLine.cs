@@ -3,6 +3,7 @@ using System.CommandLine.Invocation;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Settings;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.Models;
 using FlameEdge.Topology.Reading;
@@ -26,6 +27,7 @@ internal sealed class CommandLine
     /// <summary>Runs the command line and returns the process's exit code (<see cref="ExitCode"/>).</summary>
     public async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken)
     {
+        using var process = OwnProcess.Claim();
         await using var plainOutput = new PlainWriter(output);
         await using var plainError = new PlainWriter(error);
         return await InvokeAsync(args, plainOutput, plainError, cancellationToken);

@@ -1,5 +1,8 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.View;
+
+using var process = OwnProcess.Claim();
 
 // `flame-edge view` closes the input to end this program.
 return await Utf8Console.RunAsync(

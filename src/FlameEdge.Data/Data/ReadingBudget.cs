@@ -82,9 +82,9 @@ internal sealed class ReadingBudget
     /// </summary>
     public void CollectBefore(long bytes)
     {
-        if (LimitBytes is not null && bytes > RoomBytes / LargeShare)
+        if (LimitBytes is { } limit && bytes > RoomBytes / LargeShare)
         {
-            HeapRoom.GiveBack();
+            HeapRoom.MakeFor(bytes, limit);
         }
     }
 

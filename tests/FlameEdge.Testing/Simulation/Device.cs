@@ -153,7 +153,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
             DataFolder = fleet.Folder,
             ResultsOf = (_, _) => fleet.Observer,
             PersonalResultsOf = (_, _) => fleet.Observer,
-            Memory = new(static () => { }),
+            Memory = new(static () => { }, static () => true, TimeProvider.System),
             Boot = $"{_boots}",
             Time = fleet.Clock,
             Loggers = fleet.Log,

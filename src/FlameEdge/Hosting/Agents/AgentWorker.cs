@@ -120,7 +120,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 if (_core.Start(_job.Key.Job, Id, () => _deaths.Refusal(_order) ?? _judge.Judge(_order)) is { } hold)
                 {
                     SetReport(hold.Phase, hold.Reason);
-                    await (hold.IsOfMemory ? _core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
+                    await (hold.IsOfMemory ? _core.Memory.MakeRoomAgainAsync() : Task.CompletedTask);
                     await MakeRoomAsync(hold);
                     await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token, changed);
                 }
@@ -160,8 +160,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         SetReport(_report with { Phase = ended.Phase, Reason = ended.Reason, Round = ended.Round, Checkpoint = last });
     }
 
-    // The worker counts as running until its memory is released, so the next worker is judged by the real usage. This is a separate method
-    // because RunOnceAsync refers to the model until it has returned.
+    // The worker counts as running until its memory is given back, so the next worker is judged by the real usage. This is a separate
+    // method because RunOnceAsync refers to the model until it has returned.
     private async Task RunAndGiveBackAsync()
     {
         var before = _overruns;
@@ -315,7 +315,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             return hold;
         }
 
-        await (hold.IsOfMemory ? _core.Memory.GiveBackAsync() : MakeRoomAsync(hold));
+        await (hold.IsOfMemory ? _core.Memory.MakeRoomAsync() : MakeRoomAsync(hold));
         return _judge.Judge(_order);
     }
 

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Hosting.Agents;
+using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
@@ -11,7 +12,7 @@ public sealed class MemoryReturnTests
     {
         var model = Forgotten();
 
-        await MemoryReturn.Shared.GiveBackAsync();
+        await MemoryReturn.Shared.MakeRoomAsync();
 
         Assert.False(model.IsAlive);
     }
@@ -23,18 +24,66 @@ public sealed class MemoryReturnTests
         var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var mayEnd = new ManualResetEventSlim();
         var collections = 0;
-        var memory = new MemoryReturn(() =>
-        {
-            Interlocked.Increment(ref collections);
-            begun.TrySetResult();
-            mayEnd.Wait(stop);
-        });
+        var memory = new MemoryReturn(
+            () =>
+            {
+                Interlocked.Increment(ref collections);
+                begun.TrySetResult();
+                mayEnd.Wait(stop);
+            },
+            static () => true,
+            TimeProvider.System
+        );
         var first = memory.GiveBackAsync();
         await begun.Task.WaitAsync(stop);
 
         var later = Enumerable.Range(0, 200).Select(_ => memory.GiveBackAsync()).ToList();
         mayEnd.Set();
         await Task.WhenAll([first, .. later]);
+
+        Assert.Equal(2, collections);
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task Ended_work_forces_a_collection_only_in_an_own_program(bool ownsProcess, int expected)
+    {
+        var collections = 0;
+        var memory = new MemoryReturn(() => collections++, () => ownsProcess, new FakeTimeProvider());
+
+        await memory.GiveBackAsync();
+
+        Assert.Equal(expected, collections);
+    }
+
+    [Theory]
+    [InlineData(true, 45, new[] { 0, 10, 20, 30, 40 })]
+    [InlineData(false, 2000, new[] { 0, 10, 30, 70, 150, 310, 630, 1270, 1910 })]
+    public async Task A_waiting_worker_pauses_another_program_less_and_less_often(bool ownsProcess, int seconds, int[] expected)
+    {
+        var time = new FakeTimeProvider();
+        List<int> collections = [];
+        var memory = new MemoryReturn(() => collections.Add((int)(time.GetUtcNow() - time.Start).TotalSeconds), () => ownsProcess, time);
+
+        for (var second = 0; second < seconds; second++)
+        {
+            await memory.MakeRoomAgainAsync();
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Equal(expected, collections);
+    }
+
+    [Fact]
+    public async Task A_waiting_worker_in_another_program_gets_the_memory_of_ended_work_at_once()
+    {
+        var collections = 0;
+        var memory = new MemoryReturn(() => collections++, static () => false, new FakeTimeProvider());
+        await memory.MakeRoomAgainAsync();
+
+        await memory.GiveBackAsync();
+        await memory.MakeRoomAgainAsync();
 
         Assert.Equal(2, collections);
     }
