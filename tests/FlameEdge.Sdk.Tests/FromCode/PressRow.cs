@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace FlameEdge.Sdk.Tests.Rows;
+namespace FlameEdge.Sdk.Tests.FromCode;
 
 /// <summary>A program's own type for a row of samples/three-machines.</summary>
 internal sealed record PressRow(

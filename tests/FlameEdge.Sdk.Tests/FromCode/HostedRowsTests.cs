@@ -3,9 +3,10 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Models;
 using FlameEdge.Sdk.Tests.Hosting;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace FlameEdge.Sdk.Tests.Rows;
+namespace FlameEdge.Sdk.Tests.FromCode;
 
 /// <summary>An agent in a host learns from the rows that the host's code has at the time of each run.</summary>
 [Trait("group", "broker")]

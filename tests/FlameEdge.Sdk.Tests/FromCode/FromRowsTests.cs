@@ -7,7 +7,7 @@ using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 
-namespace FlameEdge.Sdk.Tests.Rows;
+namespace FlameEdge.Sdk.Tests.FromCode;
 
 /// <summary>Jobs in a program that learn from its rows. The same rows in a csv file show what is right.</summary>
 public sealed class FromRowsTests : IDisposable
