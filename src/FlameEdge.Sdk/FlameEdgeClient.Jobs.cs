@@ -144,6 +144,6 @@ public sealed partial class FlameEdgeClient
         var id = IdOf(job);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
         using var held = await _jobChannelLock.EnterAsync(cancellationToken).ConfigureAwait(false);
-        return await StoredJobContent.UseAsync(session, id, _options.Timeout, readAsync, cancellationToken).ConfigureAwait(false);
+        return await StoredJobContent.UseAsync(session, id, Options.Timeout, readAsync, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -16,11 +16,11 @@ namespace FlameEdge;
 
 /// <summary>Submits jobs to a fleet, follows them, and watches live devices. The client connects on first use and is thread-safe.</summary>
 /// <remarks>
-/// Streams continue after the client reconnects to the broker. They end without an exception when the client is disposed.
+/// Streams continue after the client reconnects to the broker. They end without an exception when the client is disposed. The streams of a
+/// host's client also wait for a broker that starts later, and its other calls fail after their timeout.
 /// </remarks>
 public sealed partial class FlameEdgeClient : IAsyncDisposable
 {
-    private readonly FlameEdgeClientOptions _options;
     private readonly ClientConnection _connection;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _ended = new();
@@ -38,11 +38,14 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="loggers">The logger factory; null for no logs.</param>
     /// <param name="time">Clock and timers; null for the system's.</param>
     public FlameEdgeClient(FlameEdgeClientOptions options, ILoggerFactory? loggers = null, TimeProvider? time = null)
+        : this(Fixed(options), isPatient: false, loggers, time) { }
+
+    /// <summary>Creates a client that asks for its options when it connects.</summary>
+    /// <param name="isPatient">True if streams wait for a broker and a controller that start later.</param>
+    internal FlameEdgeClient(Func<FlameEdgeClientOptions> options, bool isPatient, ILoggerFactory? loggers, TimeProvider? time)
     {
-        ArgumentNullException.ThrowIfNull(options);
-        _options = options.Copy();
         _time = time ?? TimeProvider.System;
-        _connection = new ClientConnection(_options, loggers, _time);
+        _connection = new ClientConnection(options, loggers, _time) { IsPatient = isPatient };
         Bulletin = new ClientBulletin(_connection);
     }
 
@@ -51,6 +54,11 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
 
     /// <summary>Gives access to all other messages of agents, controllers and operators, such as the rounds and events of jobs.</summary>
     public IBulletin Bulletin { get; }
+
+    /// <inheritdoc cref="ClientConnection.Fault"/>
+    internal string? ConnectFault => _connection.Fault;
+
+    private FlameEdgeClientOptions Options => _connection.Options;
 
     /// <summary>Submits a job to the controller. A job that is submitted twice runs once.</summary>
     /// <param name="path">A job file, YAML or JSON, or a folder with one.</param>
@@ -100,7 +108,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     public IAsyncEnumerable<JobStatus> WatchJobAsync(string job, CancellationToken cancellationToken = default)
     {
         var id = IdOf(job);
-        return StreamAsync((session, token) => JobStates.WatchAsync(session, id, token), cancellationToken);
+        return StreamAsync((session, token) => JobStates.WatchAsync(session, id, _connection.IsPatient, token), cancellationToken);
     }
 
     /// <summary>Fetches a job's current version, or the last checkpoint of a later, unfinished run. Of several groups, the first.</summary>
@@ -231,7 +239,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(device);
         ArgumentOutOfRangeException.ThrowIfLessThan(span, TimeSpan.FromSeconds(1));
         return StreamAsync(
-            (session, token) => new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time).ReadAsync(span, token),
+            (session, token) => new DeviceHistory(session.Session.Live, device.Key, Options.Timeout, _time).ReadAsync(span, token),
             cancellationToken
         );
     }
@@ -242,6 +250,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await _ended.CancelAsync().ConfigureAwait(false);
         await _connection.DisposeAsync().ConfigureAwait(false);
     }
+
+    /// <inheritdoc cref="ClientConnection.WaitAsync"/>
+    internal Task WaitForBrokerAsync(CancellationToken cancellationToken) => _connection.WaitAsync(cancellationToken);
 
     /// <summary>Opens the MQTT session itself, for the web page.</summary>
     internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
@@ -263,7 +274,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     ) =>
         StreamAsync(
             (session, token) =>
-                new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time)
+                new DeviceHistory(session.Session.Live, device.Key, Options.Timeout, _time)
                 {
                     Until = until,
                     IsBrief = isBrief,
@@ -271,6 +282,13 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
                 }.ReadAsync(span, token),
             cancellationToken
         );
+
+    private static Func<FlameEdgeClientOptions> Fixed(FlameEdgeClientOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        var copy = options.Copy();
+        return () => copy;
+    }
 
     private static Mqtt.BrokerList BrokersOf(string broker) =>
         broker switch
@@ -308,7 +326,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await CallerThread.LeaveAsync();
         var session = await _connection.OpenAsync(cancellationToken).ConfigureAwait(false);
         var controller = await _connection.ControllerAsync(session, cancellationToken).ConfigureAwait(false);
-        return new(session, controller, _options.Timeout) { Names = OptionNames.Client };
+        return new(session, controller, Options.Timeout) { Names = OptionNames.Client };
     }
 
     private async IAsyncEnumerable<T> StreamAsync<T>(
@@ -338,11 +356,12 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             await CallerThread.LeaveAsync();
             try
             {
+                await _connection.WaitAsync(either.Token).ConfigureAwait(false);
                 items ??= watch(await OpenAsync(either.Token).ConfigureAwait(false), either.Token).GetAsyncEnumerator(either.Token);
                 return await items.MoveNextAsync().ConfigureAwait(false);
             }
             catch (Exception error)
-                when (error is OperationCanceledException or ChannelException
+                when (error is OperationCanceledException or ChannelException or ObjectDisposedException
                     && _ended.IsCancellationRequested
                     && !cancellationToken.IsCancellationRequested
                 )

@@ -21,6 +21,7 @@ internal sealed class ClientBulletin(ClientConnection connection) : IBulletin
     /// <inheritdoc/>
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        await connection.WaitAsync(cancellationToken).ConfigureAwait(false);
         var session = await connection.OpenAsync(cancellationToken).ConfigureAwait(false);
         await foreach (var notice in session.Bulletin.WatchAsync(topic, cancellationToken).ConfigureAwait(false))
         {

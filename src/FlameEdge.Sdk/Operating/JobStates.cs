@@ -18,16 +18,21 @@ internal static class JobStates
         !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
 
     /// <summary>Streams the job's status, then each change until the job is over or deleted.</summary>
+    /// <param name="waits">True to wait for a controller that has not started yet.</param>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
     public static async IAsyncEnumerable<JobStatus> WatchAsync(
         OperatorSession session,
         JobId job,
+        bool waits,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        if (await session.StatusAsync(job, cancellationToken).ConfigureAwait(false) is null)
+        // Only a controller that runs can tell that there is no such job.
+        for (var isSure = !waits; await session.StatusAsync(job, cancellationToken).ConfigureAwait(false) is null; )
         {
-            throw await UnknownAsync(session, job.Value, cancellationToken).ConfigureAwait(false);
+            isSure = isSure
+                ? throw await UnknownAsync(session, job.Value, cancellationToken).ConfigureAwait(false)
+                : session.Session.IsConnected && await session.IsControllerAnsweringAsync(cancellationToken).ConfigureAwait(false);
         }
 
         await foreach (var notice in session.WatchJobAsync(job, [], cancellationToken).ConfigureAwait(false))
