@@ -2,8 +2,8 @@ using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Collaborative.Streams;
+using FlameEdge.FromCode;
 using FlameEdge.Models;
-using FlameEdge.Rows;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge;

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Diagnostics;
+using FlameEdge.FromCode;
 using FlameEdge.Rounds;
-using FlameEdge.Rows;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 

@@ -82,7 +82,7 @@ internal sealed class LiveScreen(DeviceText text)
         if (Devices.All.Count == 0)
         {
             _prompt = null;
-            return new Spectre.Console.Rows(
+            return new Rows(
                 new Text("No device is watched at this broker. Agents watch their sensors once their configuration has 'monitors'."),
                 new Text("q: end")
             );
@@ -101,10 +101,7 @@ internal sealed class LiveScreen(DeviceText text)
             _prompt?.Line(width - 1) ?? PromptKeys,
             _prompt?.Help ?? Keys,
         ];
-        return new Spectre.Console.Rows([
-            _table.Of(shown, Devices.Selected?.Id, width),
-            .. below.Select(line => new Text(PlainText.Cut(line, width - 1))),
-        ]);
+        return new Rows([_table.Of(shown, Devices.Selected?.Id, width), .. below.Select(line => new Text(PlainText.Cut(line, width - 1)))]);
     }
 
     private string[] Details(DeviceReading? device, int width, int lines)

@@ -1,7 +1,7 @@
+using FlameEdge.FromCode;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
-using FlameEdge.Rows;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 

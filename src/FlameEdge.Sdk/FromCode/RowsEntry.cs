@@ -4,7 +4,7 @@ using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>Describes rows from code as an entry under <c>datasets</c>, so that they get the defaults and checks of a csv file.</summary>
 internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftOut)

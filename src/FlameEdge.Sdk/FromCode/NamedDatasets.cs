@@ -3,7 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>The datasets that a program's code gives to its agents or to a run. Jobs name them like data on board.</summary>
 internal sealed class NamedDatasets

@@ -4,7 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>Gives the values of a program's row by their column names.</summary>
 internal static class RecordRows

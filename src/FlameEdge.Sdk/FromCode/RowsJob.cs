@@ -3,7 +3,7 @@ using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>Builds the job that would learn from the same rows in csv files.</summary>
 internal static class RowsJob

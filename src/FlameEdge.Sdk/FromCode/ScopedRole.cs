@@ -1,7 +1,7 @@
 using FlameEdge.Tasklets;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>A role with a scope of the host's services, which ends with it.</summary>
 internal sealed class ScopedRole(AsyncServiceScope scope, IRole role) : IRole

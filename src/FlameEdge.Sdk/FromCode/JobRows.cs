@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Writing;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>Gives a job in this process the program's datasets, as a fleet gives it those that agents have on board.</summary>
 internal static class JobRows

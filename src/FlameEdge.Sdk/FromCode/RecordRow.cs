@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>A record's values by column name. Each value is read from the record when it is asked for.</summary>
 internal sealed class RecordRow<[DynamicallyAccessedMembers(RecordRows.Members)] T>(object record) : IReadOnlyDictionary<string, object?>

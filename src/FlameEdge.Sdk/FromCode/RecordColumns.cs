@@ -4,7 +4,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
-namespace FlameEdge.Rows;
+namespace FlameEdge.FromCode;
 
 /// <summary>
 /// The columns of a record type: its public properties and fields that hold one value. <see cref="JsonPropertyNameAttribute"/> renames a
