@@ -60,6 +60,9 @@ public sealed record ChannelEndpoint
     /// <summary>True if a new placement fails when the broker refuses it. Otherwise the channel keeps trying.</summary>
     internal bool ReportsRefusals { get; init; }
 
+    /// <summary>True if peers ask for their place and send at once, so that a packet may come before its sender is placed.</summary>
+    internal bool PlacesOnRequest { get; init; }
+
     /// <summary>The job that the channel belongs to.</summary>
     public required JobId Job { get; init; }
 

@@ -204,7 +204,7 @@ public sealed class FromRowsTests : IDisposable
         }
 
         var job = FlameEdgeJob.FromRows(rows.ToAsyncEnumerable(), "State", options);
-        using var result = await FlameEdgeJob.RunAsync(job, new() { Loggers = loggers }, cancellationToken: Token);
+        using var result = await FlameEdgeJob.RunAsync(job, new() { Loggers = loggers, Simulate = true }, cancellationToken: Token);
 
         Assert.Equal(["Wear"], result.Model.Features);
         Assert.Equal(!isIgnored, log.ToString().Contains("'Parts' holds a list", StringComparison.Ordinal));
@@ -355,5 +355,6 @@ public sealed class FromRowsTests : IDisposable
     private static IAsyncEnumerable<Dictionary<string, object?>> Rows(Func<int, Dictionary<string, object?>> row) =>
         Enumerable.Range(0, 100).Select(row).ToAsyncEnumerable();
 
-    private static Task<FlameEdgeResult> RunAsync(JobSpec job) => FlameEdgeJob.RunAsync(job, cancellationToken: Token);
+    private static Task<FlameEdgeResult> RunAsync(JobSpec job) =>
+        FlameEdgeJob.RunAsync(job, new() { Simulate = true }, cancellationToken: Token);
 }

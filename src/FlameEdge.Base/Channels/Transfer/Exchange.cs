@@ -267,6 +267,16 @@ public sealed class Exchange : IAsyncDisposable
                 return;
             }
 
+            if (Endpoint.PlacesOnRequest && !Endpoint.Placement.ContainsKey(from))
+            {
+                lock (_gate)
+                {
+                    _drops.CountEarly();
+                }
+
+                return;
+            }
+
             _drops.CountStranger(from, agent);
             return;
         }

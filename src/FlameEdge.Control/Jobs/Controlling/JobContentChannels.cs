@@ -147,7 +147,7 @@ internal sealed class JobContentChannels(
             agents.Select(agent => new AgentId(agent)),
             epoch
         );
-        var channel = await backend.OpenAsync(endpoint with { ReportsRefusals = true }, cancellationToken);
+        var channel = await backend.OpenAsync(endpoint with { ReportsRefusals = true, PlacesOnRequest = true }, cancellationToken);
         var exchange = new ContentExchange(
             channel,
             time,
