@@ -62,16 +62,27 @@ public class ContentTests(PackedFolder packed)
                 dependency => Assert.Equal("10.0.0", dependency.Attribute("version")?.Value)
             ));
 
+    // A program that names a lower version than ours cannot add FlameEdge (NU1605).
+    [Theory]
+    [InlineData("FlameEdge.Base", "Polly.Core", "8.4.2")]
+    [InlineData("FlameEdge.Base", "System.IO.Hashing", "10.0.0")]
+    [InlineData("FlameEdge.Base", "System.Numerics.Tensors", "10.0.0")]
+    [InlineData("FlameEdge.Data", "System.Formats.Cbor", "10.0.12")]
+    [InlineData("FlameEdge", "YamlDotNet", "16.3.0")]
+    public void A_program_may_keep_its_version_of_a_common_library(string id, string library, string version) =>
+        Assert.Equal(version, packed.NeededVersion(id, library));
+
     [Fact]
     public void The_core_brings_each_part_at_exactly_its_own_version() =>
-        Assert.All(CoreAssemblies.Parts, part => Assert.Equal($"[{packed.Version}]", NeededVersion("FlameEdge.Core", part)));
+        Assert.All(CoreAssemblies.Parts, part => Assert.Equal($"[{packed.Version}]", packed.NeededVersion("FlameEdge.Core", part)));
 
     [Theory]
     [InlineData("FlameEdge.LiteDb")]
     [InlineData("FlameEdge.Mqtt")]
     [InlineData("FlameEdge.Onnx")]
     [InlineData("FlameEdge.Torch")]
-    public void An_adapter_brings_the_whole_core(string adapter) => Assert.Equal(packed.Version, NeededVersion(adapter, "FlameEdge.Core"));
+    public void An_adapter_brings_the_whole_core(string adapter) =>
+        Assert.Equal(packed.Version, packed.NeededVersion(adapter, "FlameEdge.Core"));
 
     [Fact]
     public void A_former_name_brings_the_new_one()
@@ -124,9 +135,6 @@ public class ContentTests(PackedFolder packed)
 
         string Text(string name) => Encoding.UTF8.GetString(Bytes(package.Entries.Single(entry => entry.Name == name)));
     }
-
-    private string? NeededVersion(string id, string dependency) =>
-        packed.Manifest(id).Descendants("dependency").Single(one => one.Attribute("id")?.Value == dependency).Attribute("version")?.Value;
 
     private static byte[] Bytes(ZipArchiveEntry entry)
     {

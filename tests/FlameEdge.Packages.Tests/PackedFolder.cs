@@ -47,6 +47,10 @@ public sealed class PackedFolder : IAsyncLifetime
 
     public ZipArchive Open(string id) => ZipFile.OpenRead(System.IO.Path.Combine(Path, $"{id}.{Version}.nupkg"));
 
+    /// <summary>The version of a dependency that a package asks for.</summary>
+    public string? NeededVersion(string id, string dependency) =>
+        Manifest(id).Descendants("dependency").Single(one => one.Attribute("id")?.Value == dependency).Attribute("version")?.Value;
+
     /// <summary>The metadata of a package, without XML namespaces.</summary>
     public XElement Manifest(string id)
     {
