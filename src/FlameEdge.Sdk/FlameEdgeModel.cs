@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using FlameEdge.Data;
 using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
@@ -48,9 +47,11 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// Dimensions of the sample that <see cref="PredictSample"/> takes: [channels, height, width] of a picture, [columns, samples] of a raw
     /// window, or those of an array. Empty for a model that takes named columns.
     /// </summary>
-    public IReadOnlyList<int> SampleShape => _predictor.Description.Axes ?? [];
+    public IReadOnlyList<int> SampleShape => field ??= _predictor.Description.Axes ?? [];
 
     private bool IsStandardizedLocally => _predictor.Description.Standardize == "local";
+
+    private RowPrediction OneRow => field ??= new(_predictor);
 
     /// <summary>Opens a <c>predictor.onnx</c>.</summary>
     /// <exception cref="ModelMismatchException">There is no such file, or it is another kind of model.</exception>
@@ -81,9 +82,14 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// <summary>Predicts the class or the measured values of a row.</summary>
     /// <param name="row">
     /// A value for each of <see cref="Features"/>: a number, a text, or null if the value is missing. Other columns are ignored.
+    /// A value means what its cell means in a CSV file, in every culture: <c>"58,2"</c> is 58.2, <c>"n/a"</c> and <see cref="DBNull"/> are
+    /// missing, a bool is <c>true</c> or <c>false</c>, and an enum is its name. JSON values count as what they hold.
     /// In place of <c>calendar hour</c> and <c>calendar weekday</c>, give the time column as a <see cref="DateTime"/>.
     /// </param>
-    /// <exception cref="ArgumentException">A column is missing, or holds another kind of value than the model learned from.</exception>
+    /// <exception cref="ArgumentException">
+    /// A column is missing, or its value is of another kind than the model learned from, is too large, or can be read in two ways, as
+    /// <c>"1,234"</c> can. The message names the column.
+    /// </exception>
     /// <exception cref="InvalidOperationException">
     /// The model takes images, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
     /// </exception>
@@ -95,7 +101,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         return SampleShape.Count > 0
                 ? throw new InvalidOperationException("The model takes images, raw windows or values without names. Use PredictSample")
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
-            : Prediction.Of(_predictor, NamedRow.Of(_predictor.Description, row));
+            : OneRow.Of(row);
     }
 
     /// <summary>Predicts the class or the measured values of a picture, a raw window or an array.</summary>
@@ -117,7 +123,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         }
 
         return sample.Length == _predictor.Description.Width
-            ? Prediction.Of(_predictor, new MeasuredRows(1, sample.ToArray(), []))
+            ? OneRow.Of(sample, [])
             : throw new ArgumentException($"The model takes {string.Join(" x ", SampleShape)} values, not {sample.Length}", nameof(sample));
     }
 

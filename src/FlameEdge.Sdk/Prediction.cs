@@ -1,4 +1,3 @@
-using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 
@@ -33,33 +32,17 @@ public sealed record Prediction(
     /// <summary>For a window of a recording: the class with the largest sum of confidence in that file. Null for other rows.</summary>
     public string? FileClass { get; init; }
 
-    /// <summary>The prediction for a single row.</summary>
-    internal static Prediction Of(Predictor predictor, MeasuredRows row)
-    {
-        if (predictor.Labels.Count > 0)
-        {
-            return OfValues(
-                predictor,
-                new OlderValues(predictor).Lacking(row, 0) is null
-                    ? predictor.PredictNumbers(row)
-                    : [.. predictor.Labels.Select(static _ => float.NaN)]
-            );
-        }
-
-        var found = predictor.Predict(row, out var probabilities)[0];
-        return OfClass(found.Index < 0 ? null : found.Class, found.Confidence, probabilities);
-    }
-
     /// <summary>The prediction for a row of a file.</summary>
     internal static Prediction Of(Predictor predictor, PredictedRow row) =>
         predictor.Labels.Count > 0
-            ? OfValues(predictor, row.Values)
-            : OfClass(row.Prediction.Index < 0 ? null : row.Prediction.Class, row.Prediction.Confidence, row.Probabilities.Span) with
+            ? OfValues(predictor, [.. row.Values])
+            : OfClass(row.Prediction, row.Probabilities.Span) with
             {
                 FileClass = row.FileClass,
             };
 
-    private static Prediction OfClass(string? name, float confidence, ReadOnlySpan<float> probabilities)
+    /// <summary>The prediction of a model of classes.</summary>
+    internal static Prediction OfClass(Onnx.Predicting.Prediction found, ReadOnlySpan<float> probabilities)
     {
         var all = new double[probabilities.Length];
         for (var at = 0; at < all.Length; at++)
@@ -67,19 +50,18 @@ public sealed record Prediction(
             all[at] = probabilities[at];
         }
 
-        return new(name, confidence, s_none, all);
+        return new(found.Index < 0 ? null : found.Class, found.Confidence, s_none, all);
     }
 
-    private static Prediction OfValues(Predictor predictor, IReadOnlyList<float> values) =>
-        new(
-            null,
-            0,
-            predictor
-                .Labels.Zip(values)
-                .ToDictionary(static pair => pair.First.Column, static pair => (double)pair.Second, StringComparer.Ordinal),
-            []
-        )
+    /// <summary>The prediction of a model of measured values.</summary>
+    internal static Prediction OfValues(Predictor predictor, ReadOnlySpan<float> values)
+    {
+        var named = new Dictionary<string, double>(values.Length, StringComparer.Ordinal);
+        for (var at = 0; at < values.Length; at++)
         {
-            IsUnusual = predictor.IsUnusual(values[0]),
-        };
+            named.Add(predictor.Labels[at].Column, values[at]);
+        }
+
+        return new(null, 0, named, []) { IsUnusual = predictor.IsUnusual(values[0]) };
+    }
 }

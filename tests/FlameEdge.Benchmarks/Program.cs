@@ -13,6 +13,7 @@ using FlameEdge.Benchmarks.Live;
 using FlameEdge.Benchmarks.Live.Detector;
 using FlameEdge.Benchmarks.Many;
 using FlameEdge.Benchmarks.Numbers;
+using FlameEdge.Benchmarks.Predicting;
 using FlameEdge.Benchmarks.Reading;
 using FlameEdge.Benchmarks.Recorded;
 using FlameEdge.Benchmarks.Rounds;
@@ -56,6 +57,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   many-sites COUNT directory|alone             messages of a Canoe job (docs/reports/scale.md)
 //   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
+//   predicting [TURNS]                           one prediction beside a bare session of ONNX Runtime (docs/performance.md)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
 //   reading loader|library FILE                  one of their processes
 //   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
@@ -106,6 +108,8 @@ static async Task<int?> SpeedAsync(string[] args)
             int[] sizes = rest is [] ? [1000, 2000, 10_000] : [.. rest.Select(count => Number([count], 0, 0))];
             await ControllerFigures.RunAsync(Console.Out, sizes);
             return 0;
+        case ["predicting", .. var rest]:
+            return await PredictionSpeed.RunAsync(Console.Out, Number(rest, 0, 301)) ? 0 : 1;
         case ["tree-speed", .. var rest]:
             TreeSpeed.Run(Console.Out, rest is [] ? [100_000, 1_000_000] : [.. rest.Select(rows => Number([rows], 0, 0))]);
             return 0;

@@ -25,9 +25,33 @@ public sealed class NamedRowTests
             ],
         };
 
-        var row = NamedRow.Of(description, new Dictionary<string, object?>(StringComparer.Ordinal) { [ofRow] = 7, ["fluid"] = ofRow });
+        var numbers = new float[1];
+        var texts = new string[1];
 
-        Assert.Equal(7, Assert.Single(row.Numbers));
-        Assert.Equal(ofModel, Assert.Single(Assert.Single(row.Texts)));
+        new NamedRow(description).Read(
+            new Dictionary<string, object?>(StringComparer.Ordinal) { [ofRow] = 7, ["fluid"] = ofRow },
+            numbers,
+            texts
+        );
+
+        Assert.Equal(7, numbers[0]);
+        Assert.Equal(ofModel, texts[0]);
+    }
+
+    [Fact]
+    public void Rows_may_spell_their_keys_differently_from_each_other()
+    {
+        var reader = new NamedRow(new() { Classes = ["good", "worn"], Features = [new() { Column = "level" }] });
+
+        Assert.Equal([1, 2, 3], new[] { Read(("Level", 1)), Read(("Level", 2)), Read(("other", 0), (" LEVEL", 3)) });
+        Assert.Equal(4, Read(("Level", 4)));
+        Assert.Throws<ArgumentException>(() => Read(("Level", 5), ("LEVEL", 6)));
+
+        float Read(params (string Key, object? Value)[] row)
+        {
+            var numbers = new float[1];
+            reader.Read(row.ToDictionary(StringComparer.Ordinal), numbers, []);
+            return numbers[0];
+        }
     }
 }

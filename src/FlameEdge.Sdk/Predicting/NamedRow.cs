@@ -1,104 +1,100 @@
-using System.Globalization;
+using System.Buffers;
+using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Predicting;
 
-/// <summary>Converts a row that a program gives as values by column name.</summary>
-internal static class NamedRow
+/// <summary>
+/// Converts a row that a program gives as values by column name. A value means what it means in a file, or is refused. Thread-safe.
+/// </summary>
+internal sealed class NamedRow
 {
-    /// <summary>Converts the row to the form that a model takes.</summary>
-    /// <exception cref="ArgumentException">A column is missing, or holds another kind of value than the model learned from.</exception>
-    public static MeasuredRows Of(DataDescription description, IReadOnlyDictionary<string, object?> row)
+    // The model's numbers, then its texts, then the time if the model has calendar features.
+    private readonly string[] _columns;
+    private readonly RowKeys _keys;
+    private readonly NumberInputs _numbers;
+    private readonly TextInput[] _texts;
+    private readonly RowClock _clock;
+    private readonly int[] _calendar;
+
+    public NamedRow(DataDescription description)
     {
         var columns = MeasuredColumns.Of(description);
-        return new(
-            1,
-            [.. columns.Numbers.Select(column => Calendar(description, column, row) ?? Number(column, Find(column, row)))],
-            [.. columns.Texts.Select(column => (string[])[Text(description, column, Find(column, row))])]
-        );
+        var missing = new MissingMarks(description.Missing ?? []);
+        _numbers = new(description, columns.Numbers, missing);
+        _texts = [.. columns.Texts.Select(column => new TextInput(description, column, missing))];
+        _clock = new(description);
+        _calendar =
+        [
+            .. Enumerable
+                .Range(0, columns.Numbers.Count)
+                .Where(at => description.Features.Any(feature => feature.IsCalendar && feature.Input == columns.Numbers[at])),
+        ];
+        _columns = [.. columns.Numbers, .. columns.Texts, .. _calendar.Length > 0 ? _clock.Columns : []];
+        _keys = new(_columns);
     }
 
-    // Null if the input is no part of the calendar, or the row gives it as a number.
-    private static float? Calendar(DataDescription description, string input, IReadOnlyDictionary<string, object?> row)
+    /// <summary>Writes the row's values in the order of the model's <see cref="MeasuredColumns"/>.</summary>
+    /// <exception cref="ArgumentException">A column is missing, or holds a value that the model cannot take.</exception>
+    public void Read(IReadOnlyDictionary<string, object?> row, Span<float> numbers, Span<string> texts)
     {
-        if (
-            input is not (CalendarFeatures.Hour or CalendarFeatures.Weekday)
-            || !description.Features.Any(feature => feature.IsCalendar && feature.Input == input)
-        )
-        {
-            return null;
-        }
-
-        if (KeyOf(input, row) is { } own)
-        {
-            // .NET counts the days from Sunday.
-            return row[own] is DayOfWeek day ? ((int)day + 6) % 7 : null;
-        }
-
-        var column = description.Time is [var only] ? only : "time";
-        var time = (KeyOf(column, row) is { } key ? row[key] : null) switch
-        {
-            DateTime written => written,
-            DateTimeOffset written => written.DateTime,
-            string
-            and [_, _, _, _, '-', _, _, '-', ..]
-            and var text
-                when DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var written) =>
-                written.DateTime,
-            _ => throw new ArgumentException(
-                $"The model needs '{input}'. Give '{column}' as a DateTime, a DateTimeOffset or a text like 2025-01-31 14:05",
-                nameof(row)
-            ),
-        };
-        return (float)CalendarFeatures.ValueOf(input, (time - DateTime.UnixEpoch).TotalSeconds);
-    }
-
-    private static object? Find(string column, IReadOnlyDictionary<string, object?> row) =>
-        KeyOf(column, row) is { } key
-            ? row[key]
-            : throw new ArgumentException($"The row has no '{column}'. Give null where the value is not known", nameof(row));
-
-    private static string? KeyOf(string column, IReadOnlyDictionary<string, object?> row)
-    {
-        if (row.ContainsKey(column))
-        {
-            return column;
-        }
-
-        // As in files, a name may differ in case or Unicode form if only one column matches.
-        string[] names = [.. row.Keys];
-        return ColumnPlaces.Of([column], Array.ConvertAll(names, static name => name.Trim())) is [>= 0 and var place] ? names[place] : null;
-    }
-
-    private static float Number(string column, object? value)
-    {
+        var rented = ArrayPool<object?>.Shared.Rent(_columns.Length);
         try
         {
-            return value is null or "" ? float.NaN : (float)Convert.ToDouble(value, CultureInfo.InvariantCulture);
+            var values = rented.AsSpan(0, _columns.Length);
+            var inputs = numbers.Length + texts.Length;
+            _keys.Find(row, values);
+            var seconds = _calendar.Length > 0 ? ReadTime(values, values[inputs..]) : null;
+            if (AbsentIn(values[..inputs]) is >= 0 and var absent)
+            {
+                throw new ArgumentException($"The row has no '{_columns[absent]}'. Give null where the value is not known", nameof(row));
+            }
+
+            _numbers.Read(values[..numbers.Length], numbers);
+            for (var part = 0; seconds is { } time && part < _calendar.Length; part++)
+            {
+                numbers[_calendar[part]] = (float)CalendarFeatures.ValueOf(_columns[_calendar[part]], time);
+            }
+
+            for (var at = 0; at < texts.Length; at++)
+            {
+                texts[at] = _texts[at].Read(values[numbers.Length + at]);
+            }
         }
-        catch (Exception error) when (error is FormatException or InvalidCastException or OverflowException)
+        finally
         {
-            throw new ArgumentException(
-                $"'{column}' is \"{value}\", but the model learned from numbers. Give a number, or null where it is not known",
-                nameof(value),
-                error
-            );
+            ArrayPool<object?>.Shared.Return(rented, clearArray: true);
         }
     }
 
-    private static string Text(DataDescription description, string column, object? value)
-    {
-        var text = Convert.ToString(value, CultureInfo.InvariantCulture)?.Trim() ?? string.Empty;
+    private static int AbsentIn(ReadOnlySpan<object?> values) => values.IndexOf(RowKeys.Absent, ReferenceEqualityComparer.Instance);
 
-        // Compass points may be in lower case.
-        var features = description.Features.Where(feature => feature.Input == column).ToList();
-        if (features.TrueForAll(static feature => feature.Kind == "compass"))
+    // Returns the row's time, or null if it has none. As in a file, the row's own hour and weekday count only without a time.
+    private double? ReadTime(Span<object?> row, ReadOnlySpan<object?> time)
+    {
+        var hasColumns = AbsentIn(time) < 0;
+        var seconds = hasColumns ? _clock.SecondsOf(time) : null;
+        var isKnown = seconds is not (null or double.NaN);
+        foreach (var at in _calendar)
         {
-            return text.ToUpperInvariant();
+            var isAbsent = ReferenceEquals(row[at], RowKeys.Absent);
+            if (isAbsent && seconds is null)
+            {
+                var names = string.Join("' and '", _clock.Columns);
+                throw new ArgumentException(
+                    $"The model needs '{_columns[at]}'{(hasColumns ? ", and the row's time is not clear" : "")}. "
+                        + $"Give '{names}' as a DateTime, a DateTimeOffset or a text like 2025-01-31 14:05",
+                    nameof(row)
+                );
+            }
+
+            // .NET counts the days from Sunday.
+            row[at] =
+                isAbsent || isKnown ? null
+                : row[at] is DayOfWeek day && _columns[at] == CalendarFeatures.Weekday ? ((int)day + 6) % 7
+                : row[at];
         }
 
-        var known = features.SelectMany(static feature => feature.Values ?? []).ToList();
-        return known.Contains(text) ? text : known.Find(other => ComposedText.Of(other) == ComposedText.Of(text)) ?? text;
+        return isKnown ? seconds : null;
     }
 }

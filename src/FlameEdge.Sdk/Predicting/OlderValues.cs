@@ -29,9 +29,19 @@ internal sealed class OlderValues(Predictor predictor)
         input is CalendarFeatures.Hour or CalendarFeatures.Weekday ? "Give each row its time." : "Begin the file that much earlier.";
 
     /// <summary>The name of the first such input that a row lacks; null if it has all.</summary>
-    public string? Lacking(MeasuredRows rows, int row)
+    public string? Lacking(MeasuredRows rows, int row) => Lacking(rows.Numbers.AsSpan(row * _numbers.Count));
+
+    /// <inheritdoc cref="Lacking(MeasuredRows, int)"/>
+    public string? Lacking(ReadOnlySpan<float> row)
     {
-        var at = Array.FindIndex(_places, place => float.IsNaN(rows.Numbers[(row * _numbers.Count) + place]));
-        return at < 0 ? null : _numbers[_places[at]];
+        foreach (var place in _places)
+        {
+            if (float.IsNaN(row[place]))
+            {
+                return _numbers[place];
+            }
+        }
+
+        return null;
     }
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Data.Csv;
 /// <param name="missing">Texts that mark a missing value.</param>
 internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
 {
-    private readonly YesNoCells[] _spellings = [new(), new("yn"), new("tf")];
+    private readonly YesNoCells[] _spellings = YesNoCells.Spellings();
     private readonly bool _isPlain = unit.Length == 0 && !missing.HasValues;
     private NumberValues _values = new();
     private DecimalMarks _marks;

@@ -8,6 +8,8 @@ namespace FlameEdge.Data.Csv;
 /// <param name="letters">The letters for yes and no, such as <c>yn</c>, to look for instead of words.</param>
 internal sealed class YesNoCells(string? letters = null)
 {
+    private static readonly YesNoCells[] s_spellings = Spellings();
+
     // Two bits a row: whether it has such a word, and whether that is a yes.
     private readonly BitArray _words = new(0);
     private readonly BitArray _yes = new(0);
@@ -23,6 +25,23 @@ internal sealed class YesNoCells(string? letters = null)
 
     /// <summary>Cells that are neither such a word nor a number.</summary>
     public OddCells Others { get; } = new();
+
+    /// <summary>New collectors for all spellings: words, y and n, t and f.</summary>
+    public static YesNoCells[] Spellings() => [new(), new("yn"), new("tf")];
+
+    /// <summary>What a cell means if it is the only one of a column of numbers; null if it is neither yes nor no.</summary>
+    public static bool? MeaningOfOnly(ReadOnlySpan<char> cell)
+    {
+        foreach (var spelling in s_spellings)
+        {
+            if (spelling.Meaning(cell) is { } isYes)
+            {
+                return isYes;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Records a cell that is not a number.</summary>
     public void Add(ReadOnlySpan<char> cell, int row, int line)
