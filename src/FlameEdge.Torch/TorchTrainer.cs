@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
@@ -20,7 +21,7 @@ namespace FlameEdge.Torch;
 public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrection
 {
     // A step leaves about a kilobyte of small objects. With a large processor cache, the garbage collector would let hundreds of megabytes
-    // accumulate. Collecting generation 0 takes a fraction of a millisecond.
+    // accumulate. Collecting generation 0 takes a fraction of a millisecond in FlameEdge's own programs. Others decide for themselves.
     private const long StepsPerCollection = 4096;
 
     private readonly Network _network;
@@ -120,8 +121,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
         using var call = _calls.Enter();
-        TorchRuntime.UseThreads(_training.Threads);
-        return new GuardedPass(new GradientPass(_network, _rule, Taps.Find(_network, taps)), _calls);
+        return new GuardedPass(new GradientPass(_network, _rule, Taps.Find(_network, taps), _training.Threads), _calls);
     }
 
     /// <inheritdoc/>
@@ -136,7 +136,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
             return new TrainingResult(0, 0, 0);
         }
 
-        TorchRuntime.UseThreads(_training.Threads);
+        using var threads = new ThreadLimit(_training.Threads);
         if (!_network.MayDraw)
         {
             return TrainOn(data, seed, cancellationToken);
@@ -153,7 +153,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     {
         using var call = _calls.Enter();
         data.RequireFit(_network.FeatureCount, _network.ClassCount, _training.PredictsNumbers);
-        TorchRuntime.UseThreads(_training.Threads);
+        using var threads = new ThreadLimit(_training.Threads);
         _scorer ??= new Scorer(_network, _training);
         return _scorer.Score(data, cancellationToken);
     }
@@ -182,7 +182,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         {
             cancellationToken.ThrowIfCancellationRequested();
             loss += Step(feed);
-            if (++_steps % StepsPerCollection == 0)
+            if (++_steps % StepsPerCollection == 0 && OwnProcess.IsClaimed)
             {
                 GC.Collect(0);
             }

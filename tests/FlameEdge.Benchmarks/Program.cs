@@ -121,7 +121,11 @@ static async Task<int?> SpeedAsync(string[] args)
             return 0;
         case ["engine", var engine, var model, var batch, var seconds, var steps]:
             var length = double.Parse(seconds, CultureInfo.InvariantCulture);
-            EngineMeter.Run(engine, model, Number([batch], 0, 0), length, Number([steps], 0, 0));
+            using (FlameEdge.Files.OwnProcess.Claim()) // The figures are those of FlameEdge's own programs.
+            {
+                EngineMeter.Run(engine, model, Number([batch], 0, 0), length, Number([steps], 0, 0));
+            }
+
             return 0;
         case ["crowd", var agents, .. { Length: <= 1 } worker]:
             await CrowdFigures.RunAsync(Number([agents], 0, 0), worker.FirstOrDefault(), Console.Out);

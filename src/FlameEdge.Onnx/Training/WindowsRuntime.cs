@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Files;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
@@ -25,7 +26,11 @@ internal static class WindowsRuntime
 
         try
         {
-            OrtEnv.Instance().DisableTelemetryEvents();
+            // A program that has started the runtime itself has made its own choice.
+            if (OwnProcess.IsClaimed || !OrtEnv.IsCreated)
+            {
+                OrtEnv.Instance().DisableTelemetryEvents();
+            }
         }
         catch (TypeInitializationException error)
         {

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Models;
 using FlameEdge.Torch.Modules;
+using FlameEdge.Torch.Native;
 using FlameEdge.Torch.Training;
 using static TorchSharp.torch;
 
@@ -11,6 +12,7 @@ internal sealed class GradientPass : IGradientPass
 {
     private readonly Network _network;
     private readonly StepRule _rule;
+    private readonly int _threads;
     private readonly Action[] _removals;
     private readonly Tensor?[] _activations;
     private readonly Tensor?[] _gradients;
@@ -19,10 +21,11 @@ internal sealed class GradientPass : IGradientPass
     private readonly ManagedCopy _parameterCopy = new();
     private Tensor? _logits;
 
-    public GradientPass(Network network, StepRule rule, IReadOnlyList<(nn.Module<Tensor, Tensor> Module, bool IsInput)> taps)
+    public GradientPass(Network network, StepRule rule, IReadOnlyList<(nn.Module<Tensor, Tensor> Module, bool IsInput)> taps, int threads)
     {
         _network = network;
         _rule = rule;
+        _threads = threads;
         _activations = new Tensor?[taps.Count];
         _gradients = new Tensor?[taps.Count];
         _activationCopies = [.. taps.Select(static _ => new ManagedCopy())];
@@ -44,6 +47,7 @@ internal sealed class GradientPass : IGradientPass
         }
 
         Release();
+        using var threads = new ThreadLimit(_threads);
         using var scope = NewDisposeScope();
         _network.Module.eval();
         // The input requires a gradient, so that an activation gets one even if all layers before it are frozen.
@@ -63,6 +67,7 @@ internal sealed class GradientPass : IGradientPass
             throw new ArgumentException($"the logits are {logits.numel()} values, not {logitGradients.Length}", nameof(logitGradients));
         }
 
+        using var threads = new ThreadLimit(_threads);
         using var scope = NewDisposeScope();
         _parameterCopy.Outdate();
         _network.Tensors.Gradients.zero_();
@@ -90,6 +95,7 @@ internal sealed class GradientPass : IGradientPass
     public void Step(ReadOnlySpan<float> logitGradients)
     {
         Backward(logitGradients);
+        using var threads = new ThreadLimit(_threads);
         _rule.Apply();
 
         // The logits belong to the parameters before the step.
