@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Sdk.Tests;
 
@@ -43,6 +44,17 @@ public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPr
         }
 
         Assert.Equal(each.Count, at);
+    }
+
+    [Fact]
+    public async Task Trees_give_each_single_row_the_probabilities_of_its_line()
+    {
+        using var result = await FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state", new ModelSpec { Kind = "trees" }));
+
+        var lines = await result.Model.PredictAsync(Presses.Files[0]).ToListAsync();
+        var rows = Presses.Rows(Presses.Files[0]).Select(row => result.Model.Predict(row));
+
+        Assert.Equal(lines.SelectMany(static line => line.Probabilities), rows.SelectMany(static row => row.Probabilities));
     }
 
     [Fact]

@@ -224,7 +224,8 @@ public sealed class RowValueTests : IDisposable
     public async Task Any_texts_are_read_as_in_a_file_or_refused()
     {
         var piece = Gen.OneOf("1", "12", "234", "0", "58", ",", ",", ".", ".", " ", "-", "e", "'", "%", "kW", "na", "on", "(", ")");
-        var number = Gen.Select(Gen.Int[-99, 999], Gen.OneOf(",", "."), Gen.Int[0, 999]).Select(static (a, mark, b) => $"{a}{mark}{b}");
+        var number = Gen.Select(Gen.Int[-99, 999], Gen.OneOf(",", "."), Gen.OneOf("5", "25", "234", "050", "2345"))
+            .Select(static (a, mark, b) => $"{a}{mark}{b}");
         var text = Gen.OneOf(number, number, piece.Array[0, 4].Select(static pieces => string.Concat(pieces)));
         var accepted = 0;
 

@@ -22,8 +22,8 @@ public sealed class Predictor : IDisposable
     private readonly string[] _output;
     private readonly CallGuard _calls;
 
-    // It holds at most one set of inputs for each thread that has predicted at the same time.
-    private readonly ConcurrentQueue<OneRowInputs> _idle = new();
+    // It holds at most one for each thread that has predicted at the same time.
+    private readonly ConcurrentQueue<OneRowRun> _idle = new();
     private StandardFigures? _figures;
 
     private Predictor(PredictorFile file, string name)
@@ -163,12 +163,10 @@ public sealed class Predictor : IDisposable
     internal void PredictRow(ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts, Span<float> outputs)
     {
         using var call = _calls.Enter();
-        var inputs = _idle.TryDequeue(out var idle) ? idle : new OneRowInputs(_session.InputNames, Description);
+        var run = _idle.TryDequeue(out var idle) ? idle : new OneRowRun(_session, Description);
         try
         {
-            inputs.Fill(numbers, texts);
-            using var results = _session.Run(_options, inputs.Names, inputs.Values, _output);
-            ValuesOf(results[0], rows: 1).CopyTo(outputs);
+            ValuesOf(run.Run(_options, _output, numbers, texts), rows: 1).CopyTo(outputs);
         }
         catch (OnnxRuntimeException error)
         {
@@ -176,7 +174,7 @@ public sealed class Predictor : IDisposable
         }
         finally
         {
-            _idle.Enqueue(inputs);
+            _idle.Enqueue(run);
         }
     }
 
@@ -222,9 +220,9 @@ public sealed class Predictor : IDisposable
 
     private void Free()
     {
-        while (_idle.TryDequeue(out var inputs))
+        while (_idle.TryDequeue(out var run))
         {
-            inputs.Dispose();
+            run.Dispose();
         }
 
         _options.Dispose();

@@ -52,15 +52,18 @@ internal static class PredictionSpeed
         float[] row = [.. model.Features.Select(static name => Convert.ToSingle(s_row[name], provider: null))];
         var numbers = new float[row.Length];
         using var input = OrtValue.CreateTensorValueFromMemory(numbers, [1, numbers.Length]);
+        var probabilities = new float[model.Classes.Count];
+        using var result = OrtValue.CreateTensorValueFromMemory(probabilities, [1, probabilities.Length]);
         OrtValue[] inputs = [input];
+        OrtValue[] results = [result];
         string[] inputNames = ["numbers"];
         string[] outputNames = ["probabilities"];
         Func<double> own = () => model.Predict(s_row).Probabilities[0];
         Func<double> bare = () =>
         {
             row.CopyTo(numbers, 0);
-            using var results = session.Run(run, inputNames, inputs, outputNames);
-            return results[0].GetTensorDataAsSpan<float>()[0];
+            session.Run(run, inputNames, inputs, outputNames, results);
+            return probabilities[0];
         };
 
         for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < s_warmUp; )

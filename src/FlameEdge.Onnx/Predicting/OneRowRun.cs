@@ -4,19 +4,23 @@ using Microsoft.ML.OnnxRuntime;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>
-/// The inputs of a predictor for one row. They are filled again for each row, because creating them takes about as long as a small model's
-/// run. Not thread-safe.
+/// Runs a predictor on one row after the other. It keeps the tensors, because creating them takes a large part of a small model's time.
+/// Not thread-safe; dispose it before its session.
 /// </summary>
-internal sealed class OneRowInputs : IDisposable
+internal sealed class OneRowRun : IDisposable
 {
+    private readonly InferenceSession _session;
+    private readonly string[] _names;
     private readonly float[] _numbers;
     private readonly OrtValue[] _values;
     private readonly int _firstText;
+    private IDisposableReadOnlyCollection<OrtValue>? _results;
 
-    /// <param name="names">The graph's inputs in order: the numbers, if any, then the texts.</param>
+    /// <param name="session">Its first inputs are the numbers, if any, then the texts.</param>
     /// <param name="description">The description of the rows.</param>
-    public OneRowInputs(IReadOnlyList<string> names, DataDescription description)
+    public OneRowRun(InferenceSession session, DataDescription description)
     {
+        _session = session;
         var columns = MeasuredColumns.Of(description);
         var sample = description.Axes ?? [columns.Numbers.Count];
 
@@ -32,18 +36,35 @@ internal sealed class OneRowInputs : IDisposable
                     : OrtValue.CreateTensorWithEmptyStrings(OrtAllocator.DefaultInstance, [1, 1]);
         }
 
-        Names = names.Take(_values.Length).ToArray();
+        _names = [.. session.InputNames.Take(_values.Length)];
     }
 
-    /// <summary>The names of <see cref="Values"/>.</summary>
-    public IReadOnlyCollection<string> Names { get; }
-
-    /// <summary>The inputs, with the row of the last <see cref="Fill"/>.</summary>
-    public IReadOnlyCollection<OrtValue> Values => _values;
-
-    /// <summary>Copies a row into the inputs.</summary>
+    /// <summary>Runs the session on a row. The result is valid until the next run.</summary>
+    /// <param name="output">The name of the one output; the same in every run.</param>
     /// <exception cref="ArgumentException">The row does not have the model's columns.</exception>
-    public void Fill(ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts)
+    public OrtValue Run(RunOptions options, string[] output, ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts)
+    {
+        Fill(numbers, texts);
+        if (_results is null)
+        {
+            // Only the runtime knows the output's shape, so it creates the tensor.
+            _results = _session.Run(options, _names, _values, output);
+        }
+        else
+        {
+            _session.Run(options, _names, _values, output, _results);
+        }
+
+        return _results[0];
+    }
+
+    public void Dispose()
+    {
+        _results?.Dispose();
+        Array.ForEach(_values, static value => value.Dispose());
+    }
+
+    private void Fill(ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts)
     {
         if (numbers.Length != _numbers.Length || _firstText + texts.Length != _values.Length)
         {
@@ -58,6 +79,4 @@ internal sealed class OneRowInputs : IDisposable
             _values[_firstText + at].StringTensorSetElementAt(texts[at].AsSpan(0, end < 0 ? texts[at].Length : end), 0);
         }
     }
-
-    public void Dispose() => Array.ForEach(_values, static value => value.Dispose());
 }
