@@ -215,7 +215,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         return model;
     }
 
-    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <summary>Frees the native memory after the running calls. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
     /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
     public void Dispose() => _calls.Close();
 

@@ -158,7 +158,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         return _scorer.Score(data, cancellationToken);
     }
 
-    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <summary>Frees the native memory after the running calls. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
     /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
     public void Dispose() => _calls.Close();
 

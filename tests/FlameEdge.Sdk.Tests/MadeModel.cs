@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Sdk.Tests;
 
-/// <summary>A model with drawn weights, whose prediction changes with every input. It predicts rows and files with the same cells.</summary>
+/// <summary>A model with drawn weights, whose prediction changes with every input. It predicts rows and files.</summary>
 internal sealed class MadeModel : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -140,7 +140,7 @@ public sealed class Predictor : IDisposable
     /// <summary>True if an autoencoder's error is above its limit. Null for other models, without a limit, and for NaN.</summary>
     public bool? IsUnusual(float error) => Origin.Limit is { } limit && !float.IsNaN(error) ? error > (float)limit : null;
 
-    /// <summary>Frees the native memory when the running calls have ended. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
+    /// <summary>Frees the native memory after the running calls. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
     /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
     public void Dispose() => _calls.Close();
 
