@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;

@@ -1,3 +1,4 @@
+using FlameEdge.Data.Code;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Predicting;

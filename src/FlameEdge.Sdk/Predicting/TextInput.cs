@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology.Reading;

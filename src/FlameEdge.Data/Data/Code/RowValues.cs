@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Predicting;
+namespace FlameEdge.Data.Code;
 
 /// <summary>Gives a program's value the form that it has as a cell of a file. The result does not depend on the culture.</summary>
 internal static class RowValues
