@@ -1,4 +1,5 @@
-using System.Text;
+using System.Buffers;
+using System.Globalization;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 
@@ -14,6 +15,8 @@ internal sealed class RowWriter(TextWriter text, string dataset)
 
     // A table in memory has this limit too. It ends a stream that has no end, before the disk is full.
     private const long MaxChars = 1L << 33;
+
+    private static readonly SearchValues<char> s_quoted = SearchValues.Create(",\"\r\n");
 
     private readonly List<Column> _columns = [];
     private readonly Dictionary<string, Column> _byName = new(StringComparer.Ordinal);
@@ -77,46 +80,46 @@ internal sealed class RowWriter(TextWriter text, string dataset)
             _columns.Add(column);
         }
 
-        return column.Kind is null ? column : throw Fault($"the row has '{name}' twice; give each column a name of its own");
+        return !column.IsGiven ? column : throw Fault($"the row has '{name}' twice; give each column a name of its own");
     }
 
-    private void Take(Column column, object? value)
+    private void Take(Column column, object? given)
     {
-        column.Kind = CodeCell.Append(column.Cell, value);
-        column.HasNumbers |= column.Kind == CodeCellKind.Number;
-        if (column.Kind == CodeCellKind.Unfit)
+        var value = RowValues.Unwrapped(column.Name, given);
+        column.IsGiven = true;
+        if (value is double number)
         {
-            var type = value!.GetType().Name; // Null is missing, and not unfit.
-            throw Fault($"'{column.Name}' holds a {type:shown}; give a number, a text, a time or null, or leave the column out");
+            // Most cells are these, and need no text of their own.
+            column.Number = number;
+            column.HasNumbers |= !double.IsNaN(number);
+            return;
         }
 
-        if (value is not (null or bool or Enum) && column.Kind == CodeCellKind.Text)
+        column.Cell = RowValues.CellOf(value)
+            ?? throw Fault(
+                $"'{column.Name}' holds a {value?.GetType().Name:shown}; give a number, a text, a time or null, or leave the column out"
+            );
+        if (value is not null && column.Cell.Length > 0 && RowValues.IsNumber(value))
         {
-            var cell = (value as string ?? column.Cell.ToString()).Trim();
-            if (cell.AsSpan().ContainsAny(',', '.') && CsvLayout.IsNumber(cell))
-            {
-                column.Count(cell);
-            }
+            column.HasNumbers = true;
+        }
+        else if (column.Cell.AsSpan().ContainsAny(',', '.') && CsvLayout.IsNumber(column.Cell))
+        {
+            column.Count(column.Cell);
         }
     }
 
     private void Write(Column column)
     {
-        if (column.Kind == CodeCellKind.Text)
-        {
-            column.Cell.Replace("\"", "\"\"");
-            text.Write('"');
-            text.Write(column.Cell);
-            text.Write('"');
-        }
-        else
-        {
-            text.Write(column.Cell);
-        }
-
-        _chars += column.Cell.Length;
-        column.Cell.Clear();
-        column.Kind = null;
+        Span<char> digits = stackalloc char[32];
+        ReadOnlySpan<char> cell =
+            !double.IsNaN(column.Number) && column.Number.TryFormat(digits, out var length, provider: CultureInfo.InvariantCulture)
+                ? digits[..length]
+            : column.Cell.AsSpan().ContainsAny(s_quoted) ? CsvRecords.Quoted(column.Cell)
+            : column.Cell;
+        text.Write(cell);
+        _chars += cell.Length;
+        column.Clear();
     }
 
     private DatasetException Fault(DataText message) => SourceFile.Fault($"{dataset}:{_rows + 1}", message);
@@ -127,10 +130,14 @@ internal sealed class RowWriter(TextWriter text, string dataset)
 
         public string Name => name;
 
-        public StringBuilder Cell { get; } = new();
+        /// <summary>True if the present row has the column.</summary>
+        public bool IsGiven { get; set; }
 
-        /// <summary>What the present row has; null if it lacks the column.</summary>
-        public CodeCellKind? Kind { get; set; }
+        /// <summary>The present row's value if it is a double; else NaN.</summary>
+        public double Number { get; set; } = double.NaN;
+
+        /// <summary>The present row's cell for any other value.</summary>
+        public string Cell { get; set; } = string.Empty;
 
         /// <summary>True if the program has given a number, and not only texts.</summary>
         public bool HasNumbers { get; set; }
@@ -138,5 +145,12 @@ internal sealed class RowWriter(TextWriter text, string dataset)
         public DecimalMarks Marks => _marks;
 
         public void Count(string number) => _marks.Add(number);
+
+        public void Clear()
+        {
+            IsGiven = false;
+            Number = double.NaN;
+            Cell = string.Empty;
+        }
     }
 }
