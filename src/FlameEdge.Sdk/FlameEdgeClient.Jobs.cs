@@ -126,8 +126,8 @@ public sealed partial class FlameEdgeClient
     }
 
     /// <summary>The content of a job's <c>predictor.onnx</c>.</summary>
-    internal Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
-        ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
+    internal async Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
+        (await ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).Content;
 
     private Task<T> ReadModelAsync<T>(string name, Func<StoredJobContent, string?, Task<T>> readAsync, CancellationToken cancellationToken)
     {

@@ -120,11 +120,11 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// The job's workers did not agree on a data description, so the model has no named columns.
     /// </exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
-    public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default) =>
-        FlameEdgeModel.Of(
-            (await ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
-            $"the model of '{job}'"
-        );
+    public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default)
+    {
+        var (content, version) = await ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false);
+        return FlameEdgeModel.Of(content.ToArray(), $"the model of '{job}'", version);
+    }
 
     /// <summary>Writes the weights of a job with <c>kind: own</c> as a safetensors file.</summary>
     /// <param name="job">Name of the job or of a version, as for <see cref="FetchModelAsync"/>.</param>

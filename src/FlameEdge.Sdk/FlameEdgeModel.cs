@@ -49,7 +49,8 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// </summary>
     public IReadOnlyList<int> SampleShape => field ??= _predictor.Description.Axes ?? [];
 
-    private bool IsStandardizedLocally => _predictor.Description.Standardize == "local";
+    /// <summary>True if the model needs many rows of a machine, and cannot predict one alone.</summary>
+    internal bool IsStandardizedLocally => _predictor.Description.Standardize == "local";
 
     private RowPrediction OneRow => field ??= new(_predictor);
 
@@ -101,7 +102,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         return SampleShape.Count > 0
                 ? throw new InvalidOperationException("The model takes images, raw windows or values without names. Use PredictSample")
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
-            : OneRow.Of(row);
+            : Signed(OneRow.Of(row));
     }
 
     /// <summary>Predicts the class or the measured values of a picture, a raw window or an array.</summary>
@@ -123,7 +124,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         }
 
         return sample.Length == _predictor.Description.Width
-            ? OneRow.Of(sample, [])
+            ? Signed(OneRow.Of(sample, []))
             : throw new ArgumentException($"The model takes {string.Join(" x ", SampleShape)} values, not {sample.Length}", nameof(sample));
     }
 
@@ -158,7 +159,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         var predictor = own ?? _predictor;
         var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path), cancellationToken), cancellationToken);
         var prediction = await reading.ConfigureAwait(false);
-        using var parts = prediction.Rows().Select(row => Prediction.Of(predictor, row)).Chunk(RowsAtOnce).GetEnumerator();
+        using var parts = prediction.Rows().Select(row => Signed(Prediction.Of(predictor, row))).Chunk(RowsAtOnce).GetEnumerator();
         while (await Task.Run(parts.MoveNext, cancellationToken).ConfigureAwait(false))
         {
             foreach (var row in parts.Current)
@@ -167,6 +168,8 @@ public sealed partial class FlameEdgeModel : IDisposable
             }
         }
     }
+
+    private Prediction Signed(Prediction prediction) => prediction with { Classes = Classes, Version = Version };
 
     private static FilePrediction Read(Predictor predictor, string path)
     {

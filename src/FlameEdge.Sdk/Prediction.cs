@@ -12,7 +12,7 @@ namespace FlameEdge;
 /// The measured values by column name, each in its own unit, or NaN if an input is missing. Empty if the model predicts classes.
 /// </param>
 /// <param name="Probabilities">
-/// The probability of each class, in the order of <see cref="FlameEdgeModel.Classes"/>; empty from models of measured values.
+/// The probability of each class, in the order of <see cref="Classes"/>; empty from models of measured values.
 /// </param>
 public sealed record Prediction(
     string? Class,
@@ -31,6 +31,12 @@ public sealed record Prediction(
 
     /// <summary>For a window of a recording: the class with the largest sum of confidence in that file. Null for other rows.</summary>
     public string? FileClass { get; init; }
+
+    /// <summary>The names of the classes in <see cref="Probabilities"/>; empty from models of measured values.</summary>
+    public IReadOnlyList<string> Classes { get; init; } = [];
+
+    /// <summary>The version of a job that has predicted, such as <c>presses@3fa1c0de</c>. Null for a model from a file or a local run.</summary>
+    public string? Version { get; init; }
 
     /// <summary>The prediction for a row of a file.</summary>
     internal static Prediction Of(Predictor predictor, PredictedRow row) =>

@@ -11,22 +11,24 @@ namespace FlameEdge.Operating;
 internal static class JobResults
 {
     /// <summary>Fetches the content of the <c>predictor.onnx</c> of a version, or else of the job's first result.</summary>
+    /// <returns>The content, and the version's name. The checkpoint of an unfinished run has no name.</returns>
     /// <exception cref="DatasetException">The controller has no such model.</exception>
     /// <exception cref="ModelMismatchException">No such file can be made. The message gives the reason.</exception>
-    public static async Task<ReadOnlyMemory<byte>> FetchPredictorAsync(StoredJobContent job, string? version)
+    public static async Task<(ReadOnlyMemory<byte> Content, string? Version)> FetchPredictorAsync(StoredJobContent job, string? version)
     {
         var model = (await job.ModelsAsync(version))[0];
-        return model.Predictor is { } file
+        var content = model.Predictor is { } file
             ? await job.FetchAsync(file)
             : await LearnedModel.PredictorAsync(
                 await job.DocumentAsync(model.Document),
                 await job.SnapshotAsync(model.Checkpoint),
                 job.FetchAsync
             );
+        return (content, model.Version);
     }
 
     /// <summary>Fetches the content of its <c>model.safetensors</c>.</summary>
-    /// <inheritdoc cref="FetchPredictorAsync"/>
+    /// <inheritdoc cref="FetchPredictorAsync" path="/exception"/>
     public static async Task<byte[]> FetchWeightsAsync(StoredJobContent job, string? version)
     {
         var model = (await job.ModelsAsync(version))[0];

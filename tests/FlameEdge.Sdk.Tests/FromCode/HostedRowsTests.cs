@@ -38,6 +38,7 @@ public sealed class HostedRowsTests : IDisposable
         Assert.Equal([true, true, true, true], _opened.Select(static database => database.IsDisposed));
         using var model = await client.FetchModelAsync("named", Token);
         Assert.Equal("worn", model.Predict(new Dictionary<string, object?> { ["wear"] = 4 }).Class);
+        Assert.Equal((await client.ListVersionsAsync("named", Token))[0].Name, model.Version);
         Assert.DoesNotContain("dropped a packet", host.Log.ToString(), StringComparison.Ordinal);
     }
 
