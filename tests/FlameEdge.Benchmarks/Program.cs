@@ -60,6 +60,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   predicting [TURNS]                           one prediction beside a bare session of ONNX Runtime (docs/performance.md)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
 //   reading loader|library FILE                  one of their processes
+//   rows [ROWS [TURNS]]                          the memory of learning rows from code and from a file (docs/performance.md);
+//   rows WAY MODEL ROWS FILE                     one of their processes
 //   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)
@@ -115,6 +117,12 @@ static async Task<int?> SpeedAsync(string[] args)
             return 0;
         case ["reading", ("loader" or "library") and var how, var path]:
             ReadingFigures.RunOne(how, path);
+            return 0;
+        case ["rows", var way, var kind, var rows, var path]:
+            await RowsMemory.RunOneAsync(way, kind, int.Parse(rows, CultureInfo.InvariantCulture), path);
+            return 0;
+        case ["rows", .. var rest]:
+            RowsMemory.Run(Console.Out, Number(rest, 0, 1_000_000), Number(rest, 1, 3));
             return 0;
         case ["reading", .. var rest]:
             ReadingFigures.Run(Console.Out, Number(rest, 0, 2_000_000), Number(rest, 1, 5));
