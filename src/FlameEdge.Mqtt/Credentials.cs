@@ -64,11 +64,11 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     /// <summary>The validity period of the certificate in use; null if no certificate is usable.</summary>
     public CertificateLife? Life() => InUse()?.Life;
 
-    /// <summary>The first line of the password file; null if no file is configured.</summary>
+    /// <summary>The password, or the first line of its file; null if neither is configured.</summary>
     /// <exception cref="CredentialsException">The file cannot be read.</exception>
     public string? Password()
     {
-        string? password = null;
+        var password = options.Password;
         if (options.PasswordFile is { } file)
         {
             Reading("password", file, () => password = PasswordText.Read(file));

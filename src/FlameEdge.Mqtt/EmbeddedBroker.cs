@@ -32,11 +32,9 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         _logger = logger;
         Port = port;
         server.ValidatingConnectionAsync += OnConnectingAsync;
-        if (options is { Access: not null } or { PasswordFile: not null })
+        if (options is { Access: not null } or { HasPasswords: true })
         {
-            new EmbeddedGate(options.Access, options.PasswordFile is { } file ? new PasswordBook(file) : null, LogNoPasswords).Guard(
-                server
-            );
+            new EmbeddedGate(options.Access, new(options), LogNoPasswords).Guard(server);
         }
         else if (options.IndexedTopics is not null)
         {
@@ -145,12 +143,17 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
 
     private static void RequireUsable(EmbeddedBrokerOptions options)
     {
-        if (options is { Access: not null, IsTls: false, PasswordFile: null })
+        if (options is { Access: not null, IsTls: false, HasPasswords: false })
         {
             throw new ChannelException(
                 "an access list identifies clients by their certificates or passwords: "
                     + "give the embedded broker authorities, a certificate and its key, or a password file"
             );
+        }
+
+        if (EmbeddedPasswords.FaultOf(options) is { } fault)
+        {
+            throw new ChannelException(fault);
         }
 
         try

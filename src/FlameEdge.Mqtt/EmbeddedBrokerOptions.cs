@@ -7,8 +7,8 @@ namespace FlameEdge.Mqtt;
 public sealed class EmbeddedBrokerOptions
 {
     /// <summary>
-    /// The address to listen on. By default only this computer can connect, because without certificates or a password file the broker asks
-    /// for no login.
+    /// The address to listen on. By default only this computer can connect, because without certificates or passwords the broker asks for
+    /// no login.
     /// </summary>
     public IPAddress Address { get; set; } = IPAddress.Loopback;
 
@@ -34,6 +34,12 @@ public sealed class EmbeddedBrokerOptions
     /// </summary>
     public string? PasswordFile { get; set; }
 
+    /// <summary>
+    /// Passwords by user name, for example from user secrets. With any entry, the broker asks every client for a login. An entry replaces
+    /// that of the same user in <see cref="PasswordFile"/>. A name has 1 to 36 characters of a-z, 0-9 and dashes.
+    /// </summary>
+    public IDictionary<string, string> Passwords { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
     /// <summary>The topics that each user may write and read; null allows everything. Needs certificates or passwords.</summary>
     public AccessList? Access { get; set; }
 
@@ -47,6 +53,8 @@ public sealed class EmbeddedBrokerOptions
     /// The prefix of the topics whose receivers are found by an index; null for no index. Only for a broker without logins.
     /// </summary>
     internal string? IndexedTopics { get; set; }
+
+    internal bool HasPasswords => PasswordFile is not null || Passwords.Count > 0;
 
     internal bool IsTls => (CaFile ?? CertificateFile ?? KeyFile) is not null;
 

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Access;
-using FlameEdge.Mqtt.Identity;
 using MQTTnet.Protocol;
 using MQTTnet.Server;
 
@@ -10,9 +9,8 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>Authenticates the embedded broker's clients by certificate or password, and enforces their rights.</summary>
 /// <param name="access">The rights of all users; null allows every authenticated user everything.</param>
-/// <param name="passwords">Passwords; null for none.</param>
 /// <param name="reportError">Receives the reason if the passwords cannot be read.</param>
-internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, Action<string> reportError)
+internal sealed class EmbeddedGate(AccessList? access, EmbeddedPasswords passwords, Action<string> reportError)
 {
     private static readonly UserAccess s_everything = new(string.Empty, ["#"], ["#"]);
     private readonly ConcurrentDictionary<string, UserAccess> _clients = new(StringComparer.Ordinal);
@@ -57,12 +55,7 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
 
         try
         {
-            return
-                passwords is not null
-                && connecting is { UserName: { } user, RawPassword: { } password }
-                && passwords.IsRight(user, password)
-                ? user
-                : null;
+            return connecting is { UserName: { } user, RawPassword: { } password } && passwords.IsRight(user, password) ? user : null;
         }
         catch (StateException exception)
         {

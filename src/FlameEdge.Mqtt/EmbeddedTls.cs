@@ -44,8 +44,7 @@ internal static class EmbeddedTls
             .WithEncryptedEndpointPort(port)
             .WithEncryptionCertificate(certificate)
             .WithClientCertificate(
-                (_, shown, _, _) =>
-                    shown is X509Certificate2 client ? IsOf(authorities, client) : shown is null && options.PasswordFile is not null,
+                (_, shown, _, _) => shown is X509Certificate2 client ? IsOf(authorities, client) : shown is null && options.HasPasswords,
                 false
             );
     }

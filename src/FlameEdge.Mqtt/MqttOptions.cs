@@ -71,6 +71,13 @@ public sealed class MqttOptions
     /// </summary>
     public string? User { get; set; }
 
+    /// <summary>The password, for example from user secrets. Null or empty for none. It excludes <see cref="PasswordFile"/>.</summary>
+    public string? Password
+    {
+        get;
+        set => field = string.IsNullOrEmpty(value) ? null : value;
+    }
+
     /// <summary>File whose first line is the password.</summary>
     public string? PasswordFile { get; set; }
 
@@ -157,6 +164,12 @@ public sealed class MqttOptions
     /// <summary>The MQTT version to use: the configured one, or the profile's if that is <c>auto</c>.</summary>
     internal string ProtocolWanted => Protocol == "auto" ? Profile.Protocol : Protocol;
 
+    /// <summary>True if <see cref="KeepAlive"/> was set, so that no default replaces it.</summary>
+    internal bool IsKeepAliveSet => _keepAlive is not null;
+
+    /// <summary>True if a pause between attempts was set, so that it applies to every attempt.</summary>
+    internal bool IsReconnectSet => _isReconnectSet;
+
     /// <summary>Tracks which MQTT version the broker accepts.</summary>
     internal ProtocolChoice Versions { get; } = new();
 
@@ -237,6 +250,14 @@ public sealed class MqttOptions
         if (Protocol is not ("auto" or "5" or "3.1.1"))
         {
             throw new ChannelException($"'{Protocol}' is not a version of MQTT: write auto, 5 or 3.1.1")
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
+        }
+
+        if (Password is not null && PasswordFile is not null)
+        {
+            throw new ChannelException("the login has both a password and a password file: remove one")
             {
                 Fault = ChannelFault.BrokerUnreachable,
             };

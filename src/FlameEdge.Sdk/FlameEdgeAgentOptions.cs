@@ -22,6 +22,9 @@ public sealed class FlameEdgeAgentOptions
     /// </summary>
     public string? ConfigurationFile { get; set; }
 
-    /// <summary>Any other key of an agent's configuration, such as <c>["limits.threads"] = "2"</c>.</summary>
+    /// <summary>
+    /// Any other key of an agent's configuration, such as <c>["limits.threads"] = "2"</c>. It also takes <c>broker.password</c> and
+    /// <c>sensorBroker.password</c>.
+    /// </summary>
     public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 }

@@ -19,15 +19,16 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
 {
     private readonly HostedParts _parts;
 
-    internal FlameEdgeBuilder(IServiceCollection services, IConfiguration section)
+    internal FlameEdgeBuilder(IServiceCollection services, IConfigurationSection section)
     {
         Services = services;
         _parts = new HostedParts(new HostedConfiguration(section), Roles);
-        services.AddSingleton<IHostedService>(new StartCheck(_parts));
+        services.AddSingleton(this);
+        services.AddSingleton<IHostedService>(provider => new StartCheck(_parts, provider));
         services
             .AddHealthChecks()
-            .Add(new("flameedge-live", new ServiceHealth(_parts, isReady: false), null, ["live"]))
-            .Add(new("flameedge-ready", new ServiceHealth(_parts, isReady: true), null, ["ready"]));
+            .Add(new("flameedge-live", new ServiceHealth(_parts.Health, isReady: false), null, ["live"]))
+            .Add(new("flameedge-ready", new ServiceHealth(_parts.Health, isReady: true), null, ["ready"]));
     }
 
     /// <summary>The host's services.</summary>
@@ -39,6 +40,8 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
     /// <inheritdoc/>
     public KindCatalog Kinds => Roles.Kinds;
 
+    internal HostedParts Parts => _parts;
+
     /// <summary>
     /// Adds an agent that joins the fleet when the host starts and leaves when it stops. Call it again to add an agent with another name.
     /// </summary>
@@ -49,35 +52,46 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
         configure?.Invoke(options);
         var agent = new AgentRecipe(_parts, options);
         _parts.Checked.Add(agent);
+        _parts.Health.Add(agent.Life);
         Services.AddSingleton<IHostedService>(services => new HostedAgent(agent, services));
         return this;
     }
 
-    /// <summary>Adds a controller, which assigns the jobs of operators to agents.</summary>
+    /// <summary>
+    /// Adds a controller, which assigns the jobs of operators to agents. Calls that result in the same name add one controller, with the
+    /// options of all.
+    /// </summary>
     /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Controller</c>.</param>
     public FlameEdgeBuilder AddController(Action<ControllerOptions>? configure = null)
     {
         var controller = new ControllerRecipe(_parts, configure);
         _parts.Checked.Add(controller);
+        _parts.Health.Add(controller);
         Services.AddSingleton<IHostedService>(services => new HostedController(controller, services));
         return this;
     }
 
     /// <summary>
     /// Adds a broker within this process. Agents and controllers of this host use it unless <c>FlameEdge:Mqtt:Broker</c> names another.
+    /// A host has one broker, with the options of all calls.
     /// </summary>
     /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Broker</c>.</param>
-    /// <exception cref="InvalidOperationException">The host already has a broker.</exception>
     public FlameEdgeBuilder AddBroker(Action<EmbeddedBrokerOptions>? configure = null)
     {
-        if (_parts.Checked.Exists(static service => service is HostedBroker))
+        var broker = _parts.Checked.OfType<HostedBroker>().FirstOrDefault();
+        if (broker is null)
         {
-            throw new InvalidOperationException("a host has one broker; call AddBroker once");
+            broker = new(_parts);
+            _parts.Checked.Add(broker);
+            _parts.Health.Add(broker);
+            Services.AddSingleton<IHostedService>(broker.With);
         }
 
-        var broker = new HostedBroker(_parts, configure);
-        _parts.Checked.Add(broker);
-        Services.AddSingleton<IHostedService>(services => broker.With(services));
+        if (!_parts.IsTooLate())
+        {
+            broker.Configure(configure);
+        }
+
         return this;
     }
 
@@ -100,7 +114,11 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
         ArgumentException.ThrowIfNullOrEmpty(dataset);
         var monitor = new MonitorSettings { Dataset = dataset };
         configure?.Invoke(monitor);
-        _parts.Monitors.Add(monitor);
+        if (!_parts.IsTooLate())
+        {
+            _parts.Monitors.Add(monitor);
+        }
+
         return this;
     }
 
@@ -108,7 +126,31 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
     public FlameEdgeBuilder AddEngine(IEngine engine)
     {
         ArgumentNullException.ThrowIfNull(engine);
-        _parts.Engines.Add(engine);
+        if (!_parts.IsTooLate())
+        {
+            _parts.Engines.Add(engine);
+        }
+
+        return this;
+    }
+
+    /// <summary>Sets the broker, the login and other MQTT options for all agents, controllers and clients of this host.</summary>
+    /// <param name="configure">Changes the options after the section <c>FlameEdge:Mqtt</c> is read. It may run several times.</param>
+    public FlameEdgeBuilder ConfigureMqtt(Action<MqttOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        if (!_parts.IsTooLate())
+        {
+            _parts.ConfigureMqtt += configure;
+        }
+
+        return this;
+    }
+
+    /// <summary>Adds the settings of a further call of <c>AddFlameEdge</c>.</summary>
+    internal FlameEdgeBuilder With(IConfigurationSection section)
+    {
+        _parts.Configuration.Add(section);
         return this;
     }
 }

@@ -40,7 +40,7 @@ internal sealed class Heartbeat(HeartbeatSettings settings, Func<bool> isListeni
             return s_untilWatching;
         }
 
-        var outcome = await new HttpAttempt(settings.UrlFile, time).RunAsync(
+        var outcome = await new HttpAttempt(settings.UrlFile, settings.Given, time).RunAsync(
             static address => new(HttpMethod.Get, address),
             cancellationToken
         );

@@ -6,8 +6,8 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Makes one request to the secret address in a file, and describes the result without that address.</summary>
-internal sealed class HttpAttempt(string urlFile, TimeProvider time)
+/// <summary>Makes one request to a secret address, and describes the result without that address.</summary>
+internal sealed class HttpAttempt(string urlFile, GivenAddress? given, TimeProvider time)
 {
     private const HttpStatusCode TooEarly = (HttpStatusCode)425;
     private static readonly TimeSpan s_longestAttempt = TimeSpan.FromSeconds(10);
@@ -21,7 +21,7 @@ internal sealed class HttpAttempt(string urlFile, TimeProvider time)
     /// <summary>Reads the address and sends a request. It throws only if it is cancelled.</summary>
     public async Task<WebhookOutcome> RunAsync(Func<Uri, HttpRequestMessage> requestTo, CancellationToken cancellationToken)
     {
-        if (!WebhookAddress.TryRead(urlFile, out var address, out var fault))
+        if (!WebhookAddress.TryRead(urlFile, given, out var address, out var fault))
         {
             return Passing(fault) with { Time = time.GetUtcNow() };
         }

@@ -162,7 +162,7 @@ internal sealed class Notifier : IAsyncDisposable
 
     private WebhookStatus StatusOf(WebhookQueue queue)
     {
-        WebhookAddress.TryRead(queue.Settings.UrlFile, out var address, out var fault);
+        WebhookAddress.TryRead(queue.Settings.UrlFile, queue.Settings.Given, out var address, out var fault);
         lock (_gate)
         {
             return WebhookStatus.Of(queue.Save(), address?.Host, fault, _time.GetUtcNow());

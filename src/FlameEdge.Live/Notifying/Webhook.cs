@@ -33,7 +33,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
     /// <summary>Makes one attempt. It throws only if it is cancelled.</summary>
     public Task<WebhookOutcome> SendAsync(Notification message, CancellationToken cancellationToken)
     {
-        var attempt = new HttpAttempt(settings.UrlFile, time)
+        var attempt = new HttpAttempt(settings.UrlFile, settings.Given, time)
         {
             IsTeams = address => settings.FormatAt(address) == WebhookBody.Teams,
             AdviceFor = address =>

@@ -14,6 +14,19 @@ internal static class WebhookAddress
     public static bool TryParse(string text, [NotNullWhen(true)] out Uri? address) =>
         Uri.TryCreate(text.Trim(), UriKind.Absolute, out address) && address.Scheme is "http" or "https";
 
+    /// <summary>Returns the given address, or else reads it from the file.</summary>
+    public static bool TryRead(
+        string path,
+        GivenAddress? given,
+        [NotNullWhen(true)] out Uri? address,
+        [NotNullWhen(false)] out string? fault
+    )
+    {
+        address = given?.Reveal();
+        fault = null;
+        return address is not null || TryRead(path, out address, out fault);
+    }
+
     /// <summary>Reads the address from the first line of a file, or returns the reason why that fails.</summary>
     public static bool TryRead(string path, [NotNullWhen(true)] out Uri? address, [NotNullWhen(false)] out string? fault)
     {

@@ -54,7 +54,8 @@ internal sealed class WebhookSender(
         }
     }
 
-    private Uri? ReadAddress() => WebhookAddress.TryRead(queue.Settings.UrlFile, out var address, out _) ? address : null;
+    private Uri? ReadAddress() =>
+        WebhookAddress.TryRead(queue.Settings.UrlFile, queue.Settings.Given, out var address, out _) ? address : null;
 
     // A new address ends the pause.
     private async Task PauseAsync(TimeSpan pause, string? mark, CancellationToken cancellationToken)

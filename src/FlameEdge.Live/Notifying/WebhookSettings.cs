@@ -8,6 +8,9 @@ internal sealed record WebhookSettings(string UrlFile, string? Format = null)
     /// <summary>The file as the configuration names it. A relative name stays the same when the folder moves.</summary>
     public string Name { get; init; } = UrlFile;
 
+    /// <summary>The address, if it is not in a file. <see cref="UrlFile"/> is then only a name for messages.</summary>
+    public GivenAddress? Given { get; init; }
+
     /// <summary>True if the webhook also gets the monitors' questions.</summary>
     public bool SendsQuestions { get; init; }
 

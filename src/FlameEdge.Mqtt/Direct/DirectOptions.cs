@@ -53,4 +53,7 @@ public sealed class DirectOptions
 
     /// <summary>The bytes of bulk packets that may wait for all agents together.</summary>
     public long TotalQueueBytes { get; set; } = 64 * 1024 * 1024;
+
+    /// <summary>Returns a copy that can be changed independently.</summary>
+    internal DirectOptions Copy() => (DirectOptions)MemberwiseClone();
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Agent.Configuration;
-using FlameEdge.Live.Settings;
+using FlameEdge.Mqtt;
 
 namespace FlameEdge.Hosting;
 
@@ -15,15 +15,24 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
 
     public HostedParts Parts => parts;
 
+    public ServiceLife Life { get; } = new(options.Name is { } name ? $"agent '{name}'" : "an agent");
+
     /// <summary>Reads the configuration. An embedded broker has an address only after it has started.</summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read.</exception>
     public AgentConfiguration Read()
     {
         var file = options.ConfigurationFile is { } path ? ConfigSources.LayersOf(path) : [];
-        var host = parts.Configuration.ReadAgent();
-        var code = OfCode([.. file, host]);
-        var overrides = new HostOverrides { Datasets = parts.Datasets.All };
-        ConfigLayer[] layers = [parts.Configuration.ReadAgentsBroker(parts.ReadMqtt()), .. file, host, code];
+        var secrets = new HostSecrets();
+        var host = parts.Configuration.ReadAgent(secrets);
+        var code = WithMonitors(OfCode(secrets), [.. file, host]);
+        var mqtt = parts.ReadMqtt();
+        var overrides = new HostOverrides
+        {
+            Datasets = parts.Datasets.All,
+            Mqtt = mqtt,
+            Secrets = secrets,
+        };
+        ConfigLayer[] layers = [parts.Configuration.ReadAgentsBroker(mqtt), .. file, host, code];
         var named = new AgentConfiguration(layers, parts.Program.Roles.Kinds, overrides);
         return new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, overrides);
     }
@@ -32,7 +41,27 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
     public IEnumerable<string> Faults()
     {
         IReadOnlyList<string> faults = [];
-        return [.. HostFaults.Of(() => faults = Read().Faults), .. faults];
+        var engines = parts
+            .Engines.CountBy(static engine => engine.Name)
+            .Where(static name => name.Value > 1)
+            .Select(static name => $"AddEngine has added {name.Value} engines with the name '{name.Key}'; add only one");
+        return [.. HostFaults.Of(() => faults = Read().Faults), .. faults, .. engines];
+    }
+
+    /// <inheritdoc/>
+    public IEnumerable<string> Warnings()
+    {
+        var mqtt = parts.ReadMqtt();
+        (string Key, bool IsUnused)[] settings =
+        [
+            ("Job", mqtt.Job is not null),
+            ("IsVisit", mqtt.IsVisit),
+            ("PostsState", !mqtt.PostsState && parts.Configuration.Root["Mqtt:PostsState"] is not null),
+        ];
+        return settings
+            .Where(static setting => setting.IsUnused)
+            .Select(static setting => $"{MqttOptions.SectionName}:{setting.Key} has no effect on an agent of a fleet. Remove it.")
+            .Concat(OfCode(new()).Problems.Select(static problem => $"A setting has no effect: {problem.Message}"));
     }
 
     /// <inheritdoc/>
@@ -52,20 +81,26 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
             ]
         );
 
-    private ConfigLayer OfCode(IReadOnlyList<ConfigLayer> below)
+    private ConfigLayer OfCode(HostSecrets secrets)
     {
         (string Key, string? Value)[] own =
         [
             ("name", options.Name),
             ("state", options.State),
             ("data", options.Data),
-            .. options.Settings.Select(static setting => (setting.Key, (string?)setting.Value)),
+            .. options
+                .Settings.Where(setting => !secrets.TryTake(setting.Key, setting.Value, Code))
+                .Select(static setting => (setting.Key, (string?)setting.Value)),
         ];
-        var layer = ConfigLayer.OfHost(
+        return ConfigLayer.OfHost(
             "code",
             [.. own.Where(static value => value.Value is not null).Select(static value => (value.Key, value.Value!, Code))]
         ); // The Where call above removes null values.
-        return parts.Monitors.Count == 0
+    }
+
+    // The copy has none of the layer's problems. Programs with monitors may rely on that, so they get a warning instead.
+    private ConfigLayer WithMonitors(ConfigLayer layer, IReadOnlyList<ConfigLayer> below) =>
+        parts.Monitors.Count == 0
             ? layer
             : layer.With([
                 new(
@@ -79,5 +114,4 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
                     )
                 ),
             ]);
-    }
 }

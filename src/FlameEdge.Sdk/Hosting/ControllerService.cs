@@ -22,8 +22,6 @@ namespace FlameEdge.Hosting;
 /// </summary>
 internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions options, ILoggerFactory loggers, TimeProvider time)
 {
-    private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(30);
-
     // The pause after the broker refuses renewals. Its access rules may be corrected meanwhile.
     private static readonly TimeSpan s_renewalsAgain = TimeSpan.FromMinutes(10);
 
@@ -35,6 +33,12 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
 
     /// <summary>The page's address, for links in notifications; null for none.</summary>
     public string? PageUrl { get; init; }
+
+    /// <summary>How long the controller tries to reach its broker before it reports that it waits.</summary>
+    public TimeSpan StartTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The webhook whose address is in a host's configuration; null for none.</summary>
+    public WebhookSettings? Webhook { get; init; }
 
     private string? Format => string.IsNullOrEmpty(options.NotifyFormat) ? null : options.NotifyFormat.ToLowerInvariant();
 
@@ -137,13 +141,13 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     private WebhookSettings[] Webhooks() =>
         options.NotifyFile switch
         {
-            null or "" when Format is not null => throw new TopologyException(
+            null or "" when Format is not null && Webhook is null => throw new TopologyException(
                 "the controller has a notify format but no notify file; name the file with the webhook's address"
             ),
-            null or "" => [],
             _ when Format is not null && !WebhookBody.Formats.Contains(Format) => throw new TopologyException(
                 $"the controller's notify format is unknown; write one of {string.Join(", ", WebhookBody.Formats)}"
             ),
+            null or "" => Webhook is null ? [] : [Webhook with { Format = Format, Page = PageUrl }],
             var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
                 "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"
             ),
@@ -153,7 +157,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     // Waits for an unreachable broker without a time limit.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
     {
-        mqtt.StartTimeout = s_connectTimeout;
+        mqtt.StartTimeout = StartTimeout;
         var retry = Retry.While<ChannelException>(
             static error => error.Fault == ChannelFault.BrokerUnreachable,
             mqtt.ReconnectAtMost,

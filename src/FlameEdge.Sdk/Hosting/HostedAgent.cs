@@ -1,49 +1,31 @@
-using FlameEdge.Agent;
 using FlameEdge.Agent.Serving;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Hosting;
 
 /// <summary>An agent as a service of a host.</summary>
-internal sealed partial class HostedAgent : BackgroundService
+internal sealed partial class HostedAgent : HostedService
 {
     private readonly AgentRecipe _recipe;
-    private readonly ILoggerFactory _loggers;
     private readonly ILogger _logger;
-    private readonly TimeProvider _time;
 
     public HostedAgent(AgentRecipe recipe, IServiceProvider services)
+        : base(recipe.Life, services)
     {
-        recipe.Parts.Services = services;
         _recipe = recipe;
-        _loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
-        _logger = _loggers.CreateLogger<HostedAgent>();
-        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        _logger = Loggers.CreateLogger<HostedAgent>();
     }
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        try
-        {
-            var configuration = _recipe.Read();
-            var settings = configuration.Settings;
-            using var held = AgentFolder.Lock(settings.State);
-            AgentFolder.Prepare(held, settings, LogCopied);
-            var reporter = new HostedServiceStatus($"agent '{settings.Name}'", _time);
-            _recipe.Parts.Running.Add(reporter);
-            using var service = new AgentService(_recipe.Parts.Program, configuration, held, _loggers, setLogLevel: null, reporter, _time);
-            await service.RunAsync(stoppingToken);
-        }
-        catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
-        {
-            // The host stops now. A service manager restarts it only if the exit code reports a failure.
-            Environment.ExitCode = ExitCodes.Of(exception);
-            throw;
-        }
+        var configuration = _recipe.Read();
+        var settings = configuration.Settings;
+        var reporter = _recipe.Life.Start($"agent '{settings.Name}'", $"{settings.Broker.Url}", settings.HostMqtt ?? new(), Time);
+        using var held = AgentFolder.Lock(settings.State);
+        AgentFolder.Prepare(held, settings, LogCopied);
+        using var service = new AgentService(_recipe.Parts.Program, configuration, held, Loggers, setLogLevel: null, reporter, Time);
+        await service.RunAsync(stoppingToken);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{What}")]

@@ -7,11 +7,24 @@ namespace FlameEdge.Hosting;
 
 /// <summary>A broker within a host. It starts before all other services of the host and stops after them.</summary>
 /// <param name="parts">Receives the broker's address.</param>
-/// <param name="configure">Sets options from the host's code.</param>
-internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptions>? configure) : IHostedLifecycleService, IStartChecked
+internal sealed class HostedBroker(HostedParts parts) : IHostedLifecycleService, IStartChecked, IHealthSource
 {
+    private const string Name = "the embedded broker";
+
+    private Action<EmbeddedBrokerOptions>? _configure;
+    private volatile bool _hasStarted;
+    private volatile string? _end;
     private ILogger<EmbeddedBroker>? _logger;
     private EmbeddedBroker? _broker;
+
+    /// <inheritdoc/>
+    public string? WhyNotReady => _end ?? (_hasStarted ? null : $"{Name}: has not started");
+
+    /// <inheritdoc/>
+    public string? WhyNotLive => _end;
+
+    /// <summary>Adds options from the host's code. They apply in the order of the calls.</summary>
+    public void Configure(Action<EmbeddedBrokerOptions>? configure) => _configure += configure;
 
     public HostedBroker With(IServiceProvider services)
     {
@@ -32,10 +45,12 @@ internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptio
         {
             _broker = await EmbeddedBroker.StartAsync(Read(), _logger);
             parts.EmbeddedBroker = _broker.Uri;
+            _hasStarted = true;
         }
         catch (Exception exception)
         {
-            Environment.ExitCode = Agent.ExitCodes.Of(exception);
+            _end = $"{Name}: has failed: {exception.Message}";
+            HostExit.Fail(exception);
             throw;
         }
     }
@@ -57,6 +72,7 @@ internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptio
     {
         if (_broker is not null)
         {
+            _end = $"{Name}: has stopped";
             await _broker.DisposeAsync();
         }
     }
@@ -65,7 +81,7 @@ internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptio
     {
         var options = new EmbeddedBrokerOptions();
         parts.Configuration.ReadBroker(options);
-        configure?.Invoke(options);
-        return options;
+        _configure?.Invoke(options);
+        return EmbeddedPasswords.FaultOf(options) is { } fault ? throw new InvalidOperationException(fault) : options;
     }
 }

@@ -1,60 +1,54 @@
-using FlameEdge.Agent;
-using FlameEdge.Control.Jobs;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Hosting;
 
 /// <summary>A controller as a service of a host.</summary>
-internal sealed partial class HostedController : BackgroundService
+internal sealed partial class HostedController : HostedService
 {
     private readonly ControllerRecipe _recipe;
-    private readonly ILoggerFactory _loggers;
     private readonly ILogger _logger;
-    private readonly TimeProvider _time;
 
     public HostedController(ControllerRecipe recipe, IServiceProvider services)
+        : base(recipe.Life, services)
     {
         _recipe = recipe;
-        _loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
-        _logger = _loggers.CreateLogger<HostedController>();
-        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        _logger = Loggers.CreateLogger<HostedController>();
     }
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        try
+        if (_recipe.IsRepeated)
         {
-            var options = _recipe.Read();
-            var reporter = new HostedServiceStatus($"controller '{options.Name}'", _time);
-            _recipe.Parts.Running.Add(reporter);
-            await new ControllerService(_recipe.Parts.ReadMqtt(), options, _loggers, _time).RunAsync(
-                (controller, session) =>
-                {
-                    reporter.Connected(() => session.IsConnected);
-                    reporter.Status("at work");
-                    LogStarted(options.Name, options.State);
-                    return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, reporter, _time));
-                },
-                why =>
-                {
-                    reporter.Alive();
-                    reporter.Status($"waiting for the broker: {why}");
-                    LogWaiting(why);
-                    return Task.CompletedTask;
-                },
-                stoppingToken
-            );
+            return;
         }
-        catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
+
+        var options = _recipe.Read();
+        var mqtt = _recipe.Parts.ReadMqtt();
+        var reporter = _recipe.Life.Start($"controller '{options.Name}'", $"{mqtt.Brokers}", mqtt, Time);
+        var service = new ControllerService(mqtt, options, Loggers, Time)
         {
-            // The host stops now. A service manager restarts it only if the exit code reports a failure.
-            Environment.ExitCode = ExitCodes.Of(exception);
-            throw;
-        }
+            StartTimeout = mqtt.StartTimeout,
+            Webhook = _recipe.Parts.Configuration.ReadControllersWebhook(),
+        };
+        reporter.Ready();
+        await service.RunAsync(
+            (controller, session) =>
+            {
+                reporter.Connected(() => session.IsConnected);
+                reporter.Status("at work");
+                LogStarted(options.Name, options.State);
+                return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, reporter, Time));
+            },
+            why =>
+            {
+                reporter.Alive();
+                reporter.Status($"waiting for the broker: {why}");
+                LogWaiting(why);
+                return Task.CompletedTask;
+            },
+            stoppingToken
+        );
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The controller '{Controller}' runs jobs and keeps them in {Folder}.")]

@@ -1,7 +1,9 @@
+using System.Runtime.CompilerServices;
 using FlameEdge.FromCode;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
+using FlameEdge.Onnx;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 
@@ -14,6 +16,7 @@ namespace FlameEdge.Hosting;
 /// <param name="roles">The programs of its workers.</param>
 internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog roles)
 {
+    private readonly Lock _gate = new();
     private HostParts? _program;
 
     public HostedConfiguration Configuration => configuration;
@@ -34,14 +37,30 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     /// <summary>The services whose settings are checked before the host starts.</summary>
     public List<IStartChecked> Checked { get; } = [];
 
-    /// <summary>The services that run, for the health checks.</summary>
-    public List<HostedServiceStatus> Running { get; } = [];
+    /// <summary>The parts that the health checks ask.</summary>
+    public HostHealth Health { get; } = new();
+
+    /// <summary>Changes the MQTT options of all services, after the configuration is read.</summary>
+    public Action<MqttOptions>? ConfigureMqtt { get; set; }
+
+    /// <summary>Logs a warning. It is null until the host starts.</summary>
+    public Action<string>? Warn { get; set; }
 
     /// <summary>The embedded broker's address; null if there is none.</summary>
     public Uri? EmbeddedBroker { get; set; }
 
     /// <summary>The roles and engines of workers. All engines must be added before the first use.</summary>
-    public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
+    public HostParts Program
+    {
+        get
+        {
+            // Agents start side by side, and the first use registers the engines as kinds.
+            lock (_gate)
+            {
+                return _program ??= HostParts.With(roles, [.. Engines.Append(new OnnxEngine()).DistinctBy(static engine => engine.Name)]);
+            }
+        }
+    }
 
     /// <summary>The datasets that the host's code provides.</summary>
     public NamedDatasets Datasets { get; } = new();
@@ -58,6 +77,16 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
             options.Broker = EmbeddedBroker ?? options.Broker;
         }
 
-        return options;
+        ConfigureMqtt?.Invoke(options);
+        return options is { Password: not null, PasswordFile: not null }
+            ? throw new InvalidOperationException($"{MqttOptions.SectionName} has both Password and PasswordFile; remove one")
+            : options;
+    }
+
+    /// <summary>Returns true, and logs a warning, if the host has started and a method of the builder therefore has no effect.</summary>
+    public bool IsTooLate([CallerMemberName] string method = "")
+    {
+        Warn?.Invoke($"{method} has no effect, because the host has started. Call it before the start.");
+        return Warn is not null;
     }
 }

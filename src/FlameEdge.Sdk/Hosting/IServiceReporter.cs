@@ -19,6 +19,10 @@ internal interface IServiceReporter
     /// <param name="isConnected">Returns whether the service is still connected.</param>
     void Connected(Func<bool> isConnected);
 
+    /// <summary>Reports that the service also needs its sensors' broker.</summary>
+    /// <param name="isConnected">Returns whether that broker is connected.</param>
+    void HasSensorBroker(Func<bool> isConnected) { }
+
     /// <summary>Reports a readable status line.</summary>
     void Status(string line);
 }

@@ -10,6 +10,9 @@ public static class FlameEdgeServices
     /// Adds FlameEdge to a host, which then runs what you add to the builder. If settings are wrong, the host's start fails with an error
     /// that names each key.
     /// </summary>
+    /// <remarks>
+    /// A further call returns the same builder, and adds its settings. If two calls give different values for a key, the start fails.
+    /// </remarks>
     /// <param name="services">The host's services.</param>
     /// <param name="configuration">
     /// The host's configuration, whose section <c>FlameEdge</c> is used. You can also pass the section itself.
@@ -18,6 +21,12 @@ public static class FlameEdgeServices
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(configuration);
-        return new(services, configuration is IConfigurationSection section ? section : configuration.GetSection(nameof(FlameEdge)));
+        var section = configuration as IConfigurationSection ?? configuration.GetSection(nameof(FlameEdge));
+        var earlier = services
+            .Where(static service => service.ServiceType == typeof(FlameEdgeBuilder) && !service.IsKeyedService)
+            .Select(static service => service.ImplementationInstance)
+            .OfType<FlameEdgeBuilder>()
+            .FirstOrDefault();
+        return earlier?.With(section) ?? new(services, section);
     }
 }

@@ -6,8 +6,10 @@ using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace FlameEdge.Sdk.Tests.Hosting;
 
@@ -21,13 +23,19 @@ internal sealed class FleetHost : IAsyncDisposable
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Configuration.AddInMemoryCollection(
             settings
-                .Append(("FlameEdge:Agent:state", Folder("agent")))
+                .Prepend(("FlameEdge:Controller:State", Folder("controller")))
+                .Prepend(("FlameEdge:Agent:state", Folder("agent")))
+                .Reverse()
+                .DistinctBy(static setting => setting.Item1)
                 .Select(static setting => KeyValuePair.Create(setting.Item1, (string?)setting.Item2))
         );
         builder.Services.AddLogging(logging => logging.AddProvider(Log));
-        add(builder.Services.AddFlameEdge(builder.Configuration));
+        Builder = builder.Services.AddFlameEdge(builder.Configuration);
+        add(Builder);
         Program = builder.Build();
     }
+
+    public FlameEdgeBuilder Builder { get; }
 
     public IHost Program { get; }
 
@@ -44,6 +52,23 @@ internal sealed class FleetHost : IAsyncDisposable
             text
         );
 
+    public Task StartAsync() => Program.StartAsync(TestContext.Current.CancellationToken);
+
+    /// <summary>Starts the host, and returns the reasons why that fails.</summary>
+    public async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OptionsValidationException>(StartAsync)).Message;
+
+    /// <summary>Why the health check <c>flameedge-ready</c> or <c>flameedge-live</c> fails; null if it is healthy.</summary>
+    public async Task<string?> WhyNotAsync(string check)
+    {
+        var report = await Program
+            .Services.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(TestContext.Current.CancellationToken);
+        var entry = report.Entries[$"flameedge-{check}"];
+        return entry.Status == HealthStatus.Healthy ? null : entry.Description ?? string.Empty;
+    }
+
+    public Task ReadyAsync() => Eventually.HoldsAsync(async () => await WhyNotAsync("ready") is null, Log.ToString);
+
     public string Folder(string name) => Path.Combine(_folder.Path, name);
 
     public async ValueTask DisposeAsync()
@@ -54,11 +79,14 @@ internal sealed class FleetHost : IAsyncDisposable
     }
 
     /// <summary>What an agent has posted about itself.</summary>
-    public static async Task<AgentBirth> BirthOfAsync(Uri broker, string agent)
+    public static Task<AgentBirth> BirthOfAsync(Uri broker, string agent) => BirthOfAsync(new() { Broker = broker }, "visitor", agent);
+
+    public static async Task<AgentBirth> BirthOfAsync(MqttOptions mqtt, string visitor, string agent)
     {
+        mqtt.IsVisit = true;
         await using var session = await MqttSession.ConnectAsync(
-            new() { Broker = broker, IsVisit = true },
-            new("visitor"),
+            mqtt,
+            new(visitor),
             TimeProvider.System,
             Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance,
             CancellationToken.None

@@ -36,12 +36,8 @@ public class HostedAgentTests
         Assert.Equal(2, birth.Limits.Threads);
         Assert.True(birth.Limits.IsMetered);
         Assert.Equal(["presses"], birth.Datasets.Select(static dataset => dataset.Name));
-        Assert.Equal(
-            HealthStatus.Healthy,
-            (
-                await host.Program.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(TestContext.Current.CancellationToken)
-            ).Status
-        );
+        await host.ReadyAsync();
+        Assert.Null(await host.WhyNotAsync("live"));
         await host.LoggedAsync("press-1 has joined the fleet");
 
         Assert.Equal(

@@ -16,7 +16,12 @@ internal sealed class AgentConfiguration
     {
         _layers = layers;
         _host = host;
-        Settings = new() { Kinds = kinds };
+        Settings = new()
+        {
+            Kinds = kinds,
+            HostMqtt = host?.Mqtt,
+            Peer = host?.Mqtt.Direct.Copy() ?? new(),
+        };
         var problems = layers.SelectMany(layer => layer.Problems).ToList();
         Values = LayeredValues.Of(layers, kinds, problems);
 
@@ -36,6 +41,7 @@ internal sealed class AgentConfiguration
                     .Keys.Where(path => HostOverrides.RefusalOf(path) is not null)
                     .Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostOverrides.RefusalOf(path)}"))
             );
+            problems.AddRange(host.Secrets.Apply(Settings, host.Mqtt.Password, Values));
             Settings.Datasets = Settings.Datasets.Concat(host.Datasets).DistinctBy(dataset => dataset.Key).ToDictionary();
         }
 

@@ -29,7 +29,10 @@ internal sealed class AgentSettings
     public MqttOptions? SensorBroker { get; set; }
 
     /// <summary>The settings for direct connections to peers.</summary>
-    public DirectOptions Peer { get; } = new();
+    public DirectOptions Peer { get; init; } = new();
+
+    /// <summary>The hosting program's MQTT options, for the values that have no key here; null if the agent is its own program.</summary>
+    public MqttOptions? HostMqtt { get; init; }
 
     /// <summary>A firmware profile: a file, or the name of a class of gateways; null for none.</summary>
     public string? Profile { get; set; }
@@ -103,6 +106,9 @@ internal sealed class BrokerSettings
 
     /// <summary>The MQTT user. If there is a password, the default is the agent's name.</summary>
     public string? User { get; set; }
+
+    /// <summary>The password from a hosting program. No key sets it.</summary>
+    public string? Password { get; set; }
 
     /// <summary>A file whose first line is the password.</summary>
     public string? PasswordFile { get; set; }

@@ -1,3 +1,4 @@
+using FlameEdge.Mqtt;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
@@ -9,6 +10,12 @@ internal sealed record HostOverrides
 
     /// <summary>The datasets that the program's code provides.</summary>
     public required IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; init; }
+
+    /// <summary>The host's MQTT options. They supply the values for which an agent has no key.</summary>
+    public MqttOptions Mqtt { get; init; } = new();
+
+    /// <summary>The passwords and addresses from the host's configuration and code.</summary>
+    public HostSecrets Secrets { get; init; } = new();
 
     /// <summary>The reason why a key cannot be set; null if it can be set.</summary>
     public static string? RefusalOf(string path) =>

@@ -45,6 +45,7 @@ internal sealed partial class AgentBrokers(
         options.Prefix = mqtt.Prefix;
         var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
         _sensors = sensors;
+        reporter.HasSensorBroker(() => sensors.Link.IsConnected);
         _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
         _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
         return new(agent, sensors.Feed, sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
@@ -121,10 +122,12 @@ internal sealed partial class AgentBrokers(
 
                 var isRefused =
                     exception.InnerException is MqttRefusedException || ConnectFault.IsRefusal(exception.InnerException, options);
-                for (var left = pause.After(isRefused); left > TimeSpan.Zero; left -= s_beatInterval)
+                var usual = pause.After(isRefused);
+                var isShortened = !isRefused && options.IsReconnectSet && options.ReconnectAtMost < usual;
+                for (var left = isShortened ? options.ReconnectAtMost : usual; left > TimeSpan.Zero; left -= s_beatInterval)
                 {
                     await beat(cancellationToken);
-                    await Task.Delay(s_beatInterval, time, cancellationToken);
+                    await Task.Delay(left < s_beatInterval ? left : s_beatInterval, time, cancellationToken);
                 }
             }
         }

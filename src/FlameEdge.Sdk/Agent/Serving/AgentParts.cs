@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using FlameEdge.Agent.Configuration;
-using FlameEdge.Channels.Transfer;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
@@ -93,7 +92,13 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     {
         var broker = settings.Broker;
         var limits = LimitsOf(settings);
-        var transfer = new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") };
+        var mqtt = settings.HostMqtt?.Copy() ?? new();
+        var transfer = mqtt.Transfer;
+
+        // The agents of a host must not share the files of their transfers.
+        transfer.AssemblyFolder = transfer.AssemblyFolder is { Length: > 0 } shared
+            ? Path.Combine(shared, settings.Name)
+            : Path.Combine(settings.State, "incoming");
         transfer.WindowBytes = Math.Min(settings.Transfer.WindowBytes ?? transfer.WindowBytes, limits.WindowBytes ?? int.MaxValue);
         transfer.ChunkBytes = Math.Min(
             settings.Transfer.ChunkBytes ?? transfer.ChunkBytes,
@@ -103,24 +108,24 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             broker.IsCluster && limits.IsMetered is not true
                 ? MqttOptions.ClusterKeepAliveSeconds
                 : profile?.KeepAliveSeconds ?? MqttOptions.UsualKeepAliveSeconds;
-        return new MqttOptions
-        {
-            Brokers = broker.Url,
-            IsCluster = broker.IsCluster,
-            Prefix = settings.Prefix,
-            User = broker.User,
-            PasswordFile = broker.PasswordFile,
-            CaFile = broker.CaFile,
-            CertificateFile = broker.CertificateFile,
-            KeyFile = broker.KeyFile,
-            Protocol = broker.Protocol,
-            BrokerProfile = broker.Profile,
-            KeepAlive = TimeSpan.FromSeconds(broker.KeepAliveSeconds ?? keepAlive),
-            SessionExpiry = TimeSpan.FromSeconds(broker.SessionExpirySeconds ?? profile?.SessionExpirySeconds ?? 3600),
-            PostsState = true,
-            Transfer = transfer,
-            Direct = settings.Peer,
-        };
+        mqtt.Brokers = broker.Url;
+        mqtt.IsCluster = broker.IsCluster;
+        mqtt.Prefix = settings.Prefix;
+        mqtt.User = broker.User;
+        mqtt.Password = broker.Password;
+        mqtt.PasswordFile = broker.PasswordFile;
+        mqtt.CaFile = broker.CaFile;
+        mqtt.CertificateFile = broker.CertificateFile;
+        mqtt.KeyFile = broker.KeyFile;
+        mqtt.Protocol = broker.Protocol;
+        mqtt.BrokerProfile = broker.Profile;
+        mqtt.KeepAlive = TimeSpan.FromSeconds(broker.KeepAliveSeconds ?? keepAlive);
+        mqtt.SessionExpiry = TimeSpan.FromSeconds(broker.SessionExpirySeconds ?? profile?.SessionExpirySeconds ?? 3600);
+        mqtt.Direct = settings.Peer;
+        mqtt.PostsState = true;
+        mqtt.IsVisit = false;
+        mqtt.Job = null;
+        return mqtt;
     }
 
     // Only the names of trainers leave the gateway, not their commands.
