@@ -35,7 +35,11 @@ public sealed partial class FlameEdgeBuilder
     )
     {
         ArgumentNullException.ThrowIfNull(rows);
-        _parts.Datasets.AddRows(name, label, token => InScopeAsync(rows, token), configure);
+        if (!_parts.IsTooLate())
+        {
+            _parts.Datasets.AddRows(name, label, token => InScopeAsync(rows, token), configure);
+        }
+
         return this;
     }
 
@@ -51,12 +55,18 @@ public sealed partial class FlameEdgeBuilder
     public FlameEdgeBuilder AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);
-        _parts.Datasets.AddArrays(name, async token =>
+        if (!_parts.IsTooLate())
+        {
+            _parts.Datasets.AddArrays(name, FetchAsync);
+        }
+
+        return this;
+
+        async Task<Dataset> FetchAsync(CancellationToken cancellationToken)
         {
             await using var scope = _parts.Services.CreateAsyncScope();
-            return await rows(scope.ServiceProvider)(token);
-        });
-        return this;
+            return await rows(scope.ServiceProvider)(cancellationToken);
+        }
     }
 
     /// <summary>Gives the role <c>site</c> of Canoe the rows that your code reads.</summary>

@@ -95,17 +95,6 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
         return this;
     }
 
-    /// <summary>Adds a <see cref="FlameEdgeClient"/> as a singleton, to watch the fleet and give it jobs.</summary>
-    /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Client</c>.</param>
-    public FlameEdgeBuilder AddClient(Action<FlameEdgeClientOptions>? configure = null)
-    {
-        var client = new ClientRecipe(_parts, configure);
-        _parts.Checked.Add(client);
-        Services.AddSingleton(client.Open);
-        Services.AddSingleton<IHostedService>(client);
-        return this;
-    }
-
     /// <summary>Watches a dataset of the section <c>FlameEdge:Agent:telemetry</c> and raises alarms.</summary>
     /// <param name="dataset">The dataset's name in that section.</param>
     /// <param name="configure">Sets the conditions for an alarm.</param>

@@ -1,36 +1,37 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;
 
 /// <summary>Builds the options of a hosted client from <c>FlameEdge:Mqtt</c>, then <c>FlameEdge:Client</c>, then the host's code.</summary>
-/// <param name="configure">Sets options from the host's code.</param>
-internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOptions>? configure) : IStartChecked, IHostedService
+internal sealed class ClientRecipe(HostedParts parts) : IStartChecked, IHealthSource
 {
-    private Func<ValueTask> _disconnectAsync = static () => ValueTask.CompletedTask;
+    private Action<FlameEdgeClientOptions>? _configure;
+    private volatile FlameEdgeClient? _client;
 
-    /// <summary>Creates the host's client.</summary>
-    public FlameEdgeClient Open(IServiceProvider services)
-    {
-        var client = new FlameEdgeClient(Read(), services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
-        _disconnectAsync = client.DisposeAsync;
-        return client;
-    }
+    /// <summary>False if only models use the client. They are ready with their stored copies.</summary>
+    public bool CountsForHealth { get; set; }
 
     /// <inheritdoc/>
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public string? WhyNotReady =>
+        !CountsForHealth || _client is { IsConnected: true } ? null
+        : _client?.ConnectFault is { } why ? $"the client: waiting for the broker: {why}"
+        : "the client: waiting for the broker";
 
-    /// <summary>Disconnects before the embedded broker stops. A later disconnect would wait for the stopped broker.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken) => await _disconnectAsync();
+    /// <summary>Adds options from the host's code.</summary>
+    public void Configure(Action<FlameEdgeClientOptions>? configure) => _configure += configure;
+
+    /// <summary>Creates the host's client.</summary>
+    public FlameEdgeClient Open(IServiceProvider services) =>
+        _client = new(Read, isPatient: true, services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
 
     /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid. The message names the key.</exception>
     public FlameEdgeClientOptions Read()
     {
         var options = new FlameEdgeClientOptions { Mqtt = parts.ReadMqtt() };
         parts.Configuration.ReadClient(options);
-        configure?.Invoke(options);
-        return options;
+        _configure?.Invoke(options);
+        return options.Copy();
     }
 
     /// <inheritdoc/>

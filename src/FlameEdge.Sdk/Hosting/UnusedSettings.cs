@@ -1,4 +1,5 @@
 using System.Reflection;
+using FlameEdge.CurrentModels;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Configuration;
@@ -21,6 +22,7 @@ internal static class UnusedSettings
         "Agent",
         "Controller",
         "Broker",
+        "Models",
         "Client",
         "Client:Mqtt",
         "Client:Mqtt:Transfer",
@@ -62,6 +64,7 @@ internal static class UnusedSettings
             ["Controller"] = (Has<ControllerRecipe>(parts), "AddController"),
             ["Broker"] = (Has<HostedBroker>(parts), "AddBroker"),
             ["Client"] = (Has<ClientRecipe>(parts), "AddClient"),
+            ["Models"] = (Has<ModelRecipe>(parts), "AddModel"),
         };
         foreach (var section in root.GetChildren())
         {
