@@ -49,7 +49,7 @@ public sealed class FromRowsTests : IDisposable
     {
         var rows = Presses.Files.SelectMany(PressRow.Of).ToAsyncEnumerable();
 
-        using var result = await RunAsync(FlameEdgeJob.FromRows(rows, "state"));
+        using var result = await RunAsync(FlameEdgeJob.FromRows(rows, "state", FewTrees()));
 
         Assert.Equal(["current", "Pressure", "Temperature", "Vibration"], result.Model.Features.Order(StringComparer.OrdinalIgnoreCase));
         var today = Presses.Rows(Path.Combine(Presses.Folder, "today.csv"), firstRow: 2).ToList();
@@ -160,7 +160,7 @@ public sealed class FromRowsTests : IDisposable
         }
 
         await using var reader = table.CreateDataReader();
-        using var result = await RunAsync(FlameEdgeJob.FromRows(reader.Cast<IDataRecord>().ToAsyncEnumerable(), "broken"));
+        using var result = await RunAsync(FlameEdgeJob.FromRows(reader.Cast<IDataRecord>().ToAsyncEnumerable(), "broken", FewTrees()));
 
         Assert.Equal("true", result.Model.Predict(new Dictionary<string, object?> { ["wear"] = 3.5 }).Class);
     }
@@ -197,7 +197,7 @@ public sealed class FromRowsTests : IDisposable
                 State = row % 2,
                 Parts = new List<int>(),
             });
-        var options = new RowsJobOptions();
+        var options = FewTrees();
         if (isIgnored)
         {
             options.Ignore.Add("Parts");
@@ -337,6 +337,12 @@ public sealed class FromRowsTests : IDisposable
 
         Assert.Contains(key, fault.Message, StringComparison.Ordinal);
     }
+
+    private static RowsJobOptions FewTrees() =>
+        new()
+        {
+            Model = new() { Kind = "trees", Trees = 8 },
+        };
 
     private static string NameOf(string file) => Path.GetFileNameWithoutExtension(file);
 
