@@ -17,6 +17,7 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
     /// <summary>More entries than any journal holds.</summary>
     public const int All = 1_000_000;
 
+    private const int FirstOfNews = 8;
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(2);
 
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
@@ -25,6 +26,9 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
     private volatile Place _place = new(null, 0, Follows: false);
     private string? _problem;
     private bool _isRefused;
+
+    /// <summary>The number of a known entry. The reading ends with the page that reaches it. Null to read the whole period.</summary>
+    public long? Known { get; init; }
 
     /// <summary>Reads the newest entries of a period. Call it only once.</summary>
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program ask or read.</exception>
@@ -77,7 +81,7 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
             {
                 deadline.Restart(timeout);
                 Take(page);
-                if (page.Next is null || _entries.Count >= most)
+                if (page.Next is null || _entries.Count >= most || (_entries is [.., var oldest] && oldest.Number <= Known))
                 {
                     return true;
                 }
@@ -123,10 +127,13 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
         while (true)
         {
             var place = _place;
+
+            // A known entry is usually among the newest few.
+            var wanted = Known is null ? most - place.Count : Math.Min(most - place.Count, Math.Max(FirstOfNews, 4 * place.Count));
             var request = new JournalRequest(length, _mark)
             {
                 Before = place.Before,
-                Most = Math.Clamp(most - place.Count, 1, JournalRequest.MaxEntries),
+                Most = Math.Clamp(wanted, 1, JournalRequest.MaxEntries),
             };
             await live.PostAsync(source.Topic(LiveKind.Command), Encoding.UTF8.GetBytes(request.Text), cancellationToken);
             bool hasPage;
