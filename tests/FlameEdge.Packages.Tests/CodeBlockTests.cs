@@ -6,7 +6,7 @@ namespace FlameEdge.Packages.Tests;
 /// <summary>The C# programs that pages and the packages' own readmes show.</summary>
 public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
 {
-    private static readonly string[] s_pages = ["docs/csharp.md", "docs/predict.md"];
+    private static readonly string[] s_pages = ["docs/csharp.md", "docs/csharp-readings.md", "docs/predict.md"];
     private readonly UserFolder _user = new(packed.Path);
 
     public void Dispose() => _user.Dispose();

@@ -245,6 +245,9 @@ public sealed class TelemetrySettings
     /// <summary>True if messages name their device; false if all are of one.</summary>
     internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
 
+    /// <summary>True if the hosting program writes the readings.</summary>
+    internal bool IsFedByProgram => Filter == ProgramKeys.Topic;
+
     /// <summary>True if each message is a picture or a clip.</summary>
     internal bool IsMedia => Format is SampleFormats.Pictures or SampleFormats.Sound;
 

@@ -12,7 +12,10 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
     // The slowest sensors send once a day.
     private static readonly TimeSpan s_refusalLasts = TimeSpan.FromHours(25);
     private readonly string _noPlace = DeviceLimit.Exceeded(terms.MaxDevices);
-    private readonly string _noValue = $"no value has come on {terms.Filter}; check the topic, the rights at the broker and the sensors";
+    private readonly string _noValue =
+        terms.Filter == ProgramKeys.Topic
+            ? "the program has written no value; check the code that reads the sensors"
+            : $"no value has come on {terms.Filter}; check the topic, the rights at the broker and the sensors";
     private readonly TimeSpan _emptyAfter = new SilenceRule(terms.SilentAfter)
     {
         First = terms.Fields.Count == 0 ? SilenceWatch.OfEvents : terms.FirstSilentAfter,

@@ -406,6 +406,19 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
+    /// <summary>The time until a turn can change a device without a further reading, and whether any device has an alarm.</summary>
+    public (TimeSpan UntilDue, bool HasAlarm) Outlook()
+    {
+        lock (_gate)
+        {
+            var now = Now;
+            return (
+                _devices.All.Select(device => device.UntilDue(now)).DefaultIfEmpty(TimeSpan.MaxValue).Min(),
+                _devices.All.Any(static device => device.Alarm is not null)
+            );
+        }
+    }
+
     /// <summary>The present state of a device; null for an unknown device.</summary>
     public DeviceSnapshot? Glance(string device)
     {

@@ -30,6 +30,7 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
     private readonly List<JournalEntry> _waiting = [];
     private readonly List<JournalLine> _rows = [];
     private readonly List<StateChange> _deletions = [];
+    private readonly Signal _stored = new();
     private JournalArchive? _archive;
     private long _dropped;
 
@@ -37,6 +38,9 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
     private long _first;
 
     private long Next => _rows is [.., var last] ? last.Number + 1 : _archive?.End ?? 0;
+
+    /// <summary>Completes when further entries are stored.</summary>
+    public Task Stored => _stored.Next;
 
     /// <summary>Adds entries to the next <see cref="CommitAsync"/> that succeeds.</summary>
     public void Add(IReadOnlyList<JournalEntry> entries)
@@ -130,6 +134,31 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
         return _dropped == 0 ? page : page with { LostUntil = time.GetUtcNow() };
     }
 
+    /// <summary>The numbers of the first entry that a reader wants, and of the next entry that will be stored.</summary>
+    /// <param name="since">No entry before the first is this late. Null for the first entry of this run.</param>
+    /// <exception cref="StateException">The state cannot be read.</exception>
+    public async Task<(long First, long End)> FindAsync(DateTimeOffset? since, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        var archive = await OpenAsync(cancellationToken);
+        var segment = archive.Segments.FirstOrDefault(one => one.Newest >= since);
+        return (since is null ? _first : segment?.First ?? (_rows is [var row, ..] ? row.Number : Next), Next);
+    }
+
+    /// <summary>Reads stored entries from a number on, at most those of one file.</summary>
+    /// <exception cref="StateException">The state cannot be read.</exception>
+    public async Task<JournalPart> ReadFromAsync(long number, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        var archive = await OpenAsync(cancellationToken);
+        var segment = archive.Segments.FirstOrDefault(one => one.End > number);
+        var lines = segment?.Blob is { } file
+            ? await archive.ReadAsync(file, cancellationToken) ?? []
+            : [.. _rows.Where(row => row.Number >= number).Select(static row => new ReadOnlyMemory<byte>(row.Json))];
+        var entries = lines.Select(static line => JournalJson.Default.JournalEntry.TryRead(line.Span)).OfType<JournalEntry>();
+        return new([.. entries.Where(entry => entry.Number >= number)], segment?.End ?? Math.Max(number, Next));
+    }
+
     private static StateChange RowOf(JournalLine line) => new(Collection, line.Number.ToString(CultureInfo.InvariantCulture), line.Json);
 
     private JournalEntry[] Waiting()
@@ -156,6 +185,7 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
         await state.CommitAsync([.. others, .. _deletions, .. lines.Select(static line => RowOf(line))], cancellationToken);
         _rows.AddRange(lines);
         _deletions.Clear();
+        _stored.Send();
     }
 
     private int DueRows()

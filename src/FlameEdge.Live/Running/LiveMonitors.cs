@@ -3,12 +3,14 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
 using FlameEdge.Live.HomeAssistant;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -152,6 +154,10 @@ public sealed class LiveMonitors : IAsyncDisposable
     public Task RunAsync(CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync, _replies.RunAsync);
 
+    /// <summary>Creates the turns for the backlogs of a dataset that a program feeds.</summary>
+    internal BacklogTurns BacklogOf(string dataset, ReadingClock clock) =>
+        new(clock, _gate, () => Array.Find(_monitors, run => run.Monitor.Terms.Dataset == dataset));
+
     /// <summary>Starts each monitor again from its stored state, after <paramref name="change"/> has changed that state.</summary>
     /// <param name="change">Gets the store and the watched datasets.</param>
     /// <exception cref="StateException">The state cannot be read or written. The monitors run nevertheless.</exception>
@@ -217,17 +223,32 @@ public sealed class LiveMonitors : IAsyncDisposable
             };
         }
 
-        var monitor = new DatasetMonitor(terms, _host.Time, announcement is null ? null : announcement.Of) { Hurry = _hurry.Send };
-        monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset), whole);
-        return new(monitor, _host with { LearnerOf = _collector.LearnerOf });
+        DeviceMemory[] own = [.. known.Where(memory => memory.Dataset == terms.Dataset)];
+        var clock = ClockOf(terms.Dataset);
+        clock?.Earliest = own.Max(static memory => memory.Heard) ?? default;
+        var time = clock ?? _host.Time;
+        var monitor = new DatasetMonitor(terms, time, announcement is null ? null : announcement.Of) { Hurry = _hurry.Send };
+        monitor.Restore(own, whole);
+        var state = clock is null ? _host.State : new HistoryCache(_host.State, () => clock.IsBehind);
+        return new(monitor, _host with { LearnerOf = _collector.LearnerOf, Time = time, State = state });
     }
+
+    private ReadingClock? ClockOf(string dataset) => _collector.ClockOf(_collector.FedByProgram(dataset)?.Settings);
 
     private DatasetMonitor? Of(string dataset) => Array.Find(_monitors, run => run.Monitor.Terms.Dataset == dataset)?.Monitor;
 
     // A device is silent only if its messages could have come.
     private void ExcuseIfNotListening(DatasetMonitor monitor, bool hasStalled)
     {
-        if (!_host.IsListening())
+        if (monitor.Terms.Filter == ProgramKeys.Topic)
+        {
+            // A program's readings need no broker, and the clock of a backlog jumps without any stall.
+            if (hasStalled && ClockOf(monitor.Terms.Dataset) is { IsBehind: false })
+            {
+                monitor.Excuse();
+            }
+        }
+        else if (!_host.IsListening())
         {
             monitor.Excuse(_host.BrokerQuiet());
         }

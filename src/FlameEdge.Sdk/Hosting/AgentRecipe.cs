@@ -1,6 +1,8 @@
 using System.Globalization;
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Feeding;
 using FlameEdge.Mqtt;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
@@ -17,6 +19,9 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
 
     public ServiceLife Life { get; } = new(options.Name is { } name ? $"agent '{name}'" : "an agent");
 
+    /// <summary>The readings of the host's code if they go to this agent; otherwise null.</summary>
+    public ReadingFeed? Readings => parts.Readings?.Agent == this ? parts.Readings : null;
+
     /// <summary>Reads the configuration. An embedded broker has an address only after it has started.</summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read.</exception>
     public AgentConfiguration Read()
@@ -24,7 +29,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         var file = options.ConfigurationFile is { } path ? ConfigSources.LayersOf(path) : [];
         var secrets = new HostSecrets();
         var host = parts.Configuration.ReadAgent(secrets);
-        var code = WithMonitors(OfCode(secrets), [.. file, host]);
+        var code = WithLists(OfCode(secrets), [.. file, host]);
         var mqtt = parts.ReadMqtt();
         var overrides = new HostOverrides
         {
@@ -34,7 +39,8 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         };
         ConfigLayer[] layers = [parts.Configuration.ReadAgentsBroker(mqtt), .. file, host, code];
         var named = new AgentConfiguration(layers, parts.Program.Roles.Kinds, overrides);
-        return new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, overrides);
+        var whole = new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, overrides);
+        return Readings?.Complete(whole) ?? whole;
     }
 
     /// <inheritdoc/>
@@ -99,19 +105,25 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
     }
 
     // The copy has none of the layer's problems. Programs with monitors may rely on that, so they get a warning instead.
-    private ConfigLayer WithMonitors(ConfigLayer layer, IReadOnlyList<ConfigLayer> below) =>
-        parts.Monitors.Count == 0
-            ? layer
-            : layer.With([
-                new(
-                    "monitors",
-                    MonitorList.With(
-                        below
-                            .Append(layer)
-                            .Select(static other => other.Values.GetValueOrDefault("monitors"))
-                            .LastOrDefault(static value => value is not null),
-                        parts.Monitors
-                    )
-                ),
-            ]);
+    private ConfigLayer WithLists(ConfigLayer layer, IReadOnlyList<ConfigLayer> below)
+    {
+        // Only the agent that gets a dataset's readings has its monitor.
+        var monitors = parts.Monitors.Where(monitor => Readings is not null || parts.Readings?.Has(monitor.Dataset) != true);
+        KeyValuePair<string, ConfigValue>[] lists =
+        [
+            .. Extended("monitors", "AddMonitor", [.. monitors.Select(MonitorList.ItemOf)]),
+            .. Extended("telemetry", "AddReadings", Readings?.Items ?? []),
+        ];
+        return lists.Length == 0 ? layer : layer.With(lists);
+
+        KeyValuePair<string, ConfigValue>[] Extended(string key, string method, SpecNode[] added)
+        {
+            var given = below
+                .Append(layer)
+                .Select(other => other.Values.GetValueOrDefault(key))
+                .LastOrDefault(static one => one is not null);
+            var list = new SpecSequence(new(method), [.. (given?.Node as SpecSequence)?.Items ?? [], .. added]);
+            return added.Length == 0 ? [] : [new(key, new(list, "code", method))];
+        }
+    }
 }

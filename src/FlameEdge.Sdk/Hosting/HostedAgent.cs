@@ -24,7 +24,11 @@ internal sealed partial class HostedAgent : HostedService
         var reporter = _recipe.Life.Start($"agent '{settings.Name}'", $"{settings.Broker.Url}", settings.HostMqtt ?? new(), Time);
         using var held = AgentFolder.Lock(settings.State);
         AgentFolder.Prepare(held, settings, LogCopied);
-        using var service = new AgentService(_recipe.Parts.Program, configuration, held, Loggers, setLogLevel: null, reporter, Time);
+        configuration = _recipe.Readings?.Restore(configuration) ?? configuration;
+        using var service = new AgentService(_recipe.Parts.Program, configuration, held, Loggers, setLogLevel: null, reporter, Time)
+        {
+            Readings = _recipe.Readings,
+        };
         await service.RunAsync(stoppingToken);
     }
 

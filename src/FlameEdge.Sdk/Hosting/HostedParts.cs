@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using FlameEdge.Feeding;
 using FlameEdge.FromCode;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
@@ -36,6 +37,9 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
 
     /// <summary>The services whose settings are checked before the host starts.</summary>
     public List<IStartChecked> Checked { get; } = [];
+
+    /// <summary>The readings that the host's code writes; null if it has no dataset for them.</summary>
+    public ReadingFeed? Readings { get; set; }
 
     /// <summary>The parts that the health checks ask.</summary>
     public HostHealth Health { get; } = new();

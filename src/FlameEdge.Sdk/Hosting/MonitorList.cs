@@ -1,30 +1,25 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using FlameEdge.Agent.Configuration;
 using FlameEdge.Live.Settings;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Adds the monitors from a host's code to the key <c>monitors</c>.</summary>
+/// <summary>Writes the monitors from a host's code as items of the key <c>monitors</c>.</summary>
 internal static class MonitorList
 {
-    /// <param name="configured">The configured monitors; null for none.</param>
-    /// <param name="added">The monitors that the host's code adds.</param>
-    public static ConfigValue With(ConfigValue? configured, IEnumerable<MonitorSettings> added)
+    public static SpecNode ItemOf(MonitorSettings monitor)
     {
-        var items = added.Select(static monitor =>
-            JsonSpecReader.Read(
-                JsonSerializer.SerializeToUtf8Bytes(monitor, HostedMonitorJson.Default.MonitorSettings),
-                "AddMonitor",
-                new SpecProblems()
-            )!
-        ); // The JSON was just serialized, so Read does not return null.
-        return new(
-            new SpecSequence(new("AddMonitor"), [.. configured?.Node is SpecSequence list ? list.Items : [], .. items]),
-            "code",
-            "AddMonitor"
-        );
+        var item = JsonSerializer.SerializeToNode(monitor, HostedMonitorJson.Default.MonitorSettings);
+        if (monitor.Alarm is { HasClearAfter: false })
+        {
+            // Without this key, the time for unusual behaviour follows the length of a window.
+            item?["alarm"]?.AsObject().Remove("clearAfter");
+        }
+
+        var json = Encoding.UTF8.GetBytes($"{item?.ToJsonString()}");
+        return JsonSpecReader.Read(json, "AddMonitor", new())!; // The JSON was just serialized, so Read does not return null.
     }
 }
 

@@ -6,6 +6,8 @@ namespace FlameEdge.Hosting;
 /// <param name="unnamed">What the service is called until it has read its name, such as <c>an agent</c>.</param>
 internal sealed class ServiceLife(string unnamed) : IHealthSource
 {
+    private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<Exception?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile string _name = unnamed;
     private volatile HostedServiceStatus? _running;
     private volatile string? _end;
@@ -15,6 +17,12 @@ internal sealed class ServiceLife(string unnamed) : IHealthSource
 
     /// <inheritdoc/>
     public string? WhyNotLive => _end ?? _running?.WhyNotLive;
+
+    /// <summary>Completes when the service begins to run.</summary>
+    public Task Started => _started.Task;
+
+    /// <summary>Completes at the service's end, with its failure, or with null if it was stopped.</summary>
+    public Task<Exception?> Ended => _ended.Task;
 
     /// <summary>Records the start, and returns the receiver of the service's reports.</summary>
     /// <param name="mqtt">The options whose timeouts apply.</param>
@@ -28,10 +36,15 @@ internal sealed class ServiceLife(string unnamed) : IHealthSource
         };
         _name = name;
         _running = status;
+        _started.TrySetResult();
         return status;
     }
 
     /// <summary>Records the end. Only the first call counts.</summary>
     /// <param name="failure">The cause; null if the service was stopped.</param>
-    public void End(Exception? failure) => _end ??= failure is null ? $"{_name}: has stopped" : $"{_name}: has failed: {failure.Message}";
+    public void End(Exception? failure)
+    {
+        _end ??= failure is null ? $"{_name}: has stopped" : $"{_name}: has failed: {failure.Message}";
+        _ended.TrySetResult(failure);
+    }
 }

@@ -59,7 +59,10 @@ internal static class UnusedSettings
     {
         var sections = new Dictionary<string, (bool IsRead, string Method)>(StringComparer.OrdinalIgnoreCase)
         {
-            ["Mqtt"] = (parts.Checked.Exists(static service => service is not HostedBroker), "AddAgent, AddController or AddClient"),
+            ["Mqtt"] = (
+                parts.Checked.Exists(static service => service is AgentRecipe or ControllerRecipe or ClientRecipe),
+                "AddAgent, AddController or AddClient"
+            ),
             ["Agent"] = (Has<AgentRecipe>(parts), "AddAgent"),
             ["Controller"] = (Has<ControllerRecipe>(parts), "AddController"),
             ["Broker"] = (Has<HostedBroker>(parts), "AddBroker"),

@@ -146,6 +146,20 @@ public class HostSettingTests
         Assert.Contains("limits.thraeds", warning, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("60s")]
+    public async Task A_monitor_from_code_has_a_fixed_time_to_clear_only_if_the_code_sets_one(string? clearAfter)
+    {
+        await using var host = new FleetHost(builder =>
+            builder.AddAgent().AddMonitor("presses", clearAfter is null ? null : monitor => monitor.Alarm.ClearAfter = clearAfter)
+        );
+
+        var monitors = host.Builder.Parts.Checked.OfType<AgentRecipe>().Single().Read().Settings.Monitors.Monitors;
+
+        Assert.Equal(clearAfter is not null, Assert.Single(monitors).Alarm.HasClearAfter);
+    }
+
     [Fact]
     public async Task An_own_engine_is_preferred_to_onnx_and_two_of_one_name_are_refused()
     {

@@ -37,7 +37,11 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     // A dataset keeps its object through changes of its settings, because its monitor shares it.
     private readonly ConcurrentDictionary<string, AddedClasses> _addedClasses = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ReadingClock> _clocks = new(StringComparer.Ordinal);
     private Running[] _running = [];
+
+    /// <summary>The present for the datasets that a program feeds. It is the monitors' clock; null for the collector's.</summary>
+    internal TimeProvider? Present { get; init; }
 
     /// <summary>
     /// Returns the last messages of a search; null without one. New datasets then wait for <see cref="StartFoundAsync"/>.
@@ -75,7 +79,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             {
                 var classes = AddedTo(added.Name) ?? await AddedClasses.LoadAsync(state, added.Name, cancellationToken);
                 _addedClasses[added.Name] = classes;
-                var source = await TelemetrySource.OpenAsync(added, classes, state, time, tell, cancellationToken);
+                var source = await TelemetrySource.OpenAsync(added, classes, state, ClockOf(added) ?? time, tell, cancellationToken);
                 if (LearnerOf(added.Name) is { } learner)
                 {
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
@@ -192,6 +196,14 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             await editor.ChangeAsync(change, cancellationToken);
         }
     }
+
+    /// <summary>The source of a dataset that the hosting program feeds; null if there is no such dataset.</summary>
+    internal TelemetrySource? FedByProgram(string dataset) =>
+        Find(new(dataset)) is { Settings.IsFedByProgram: true } source ? source : null;
+
+    /// <summary>The clock of a dataset that a program feeds; null for any other. It stays through changes of the settings.</summary>
+    internal ReadingClock? ClockOf(TelemetrySettings? dataset) =>
+        dataset is { IsFedByProgram: true } ? _clocks.GetOrAdd(dataset.Name, static (_, present) => new(present), Present ?? time) : null;
 
     /// <summary>The learner of a dataset; null for none.</summary>
     internal IWindowLearner? LearnerOf(string dataset)
@@ -332,6 +344,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private static string Advice(TelemetryStatus status, TelemetrySettings settings) =>
         status switch
         {
+            { Messages: 0 } when settings.IsFedByProgram => "the program has written no reading: call FlameEdgeReadings.WriteAsync",
             { Messages: 0 } => "no message has come on "
                 + $"{string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
                 + "check the topic, the rights at the broker, and that the sensors send",

@@ -256,7 +256,9 @@ internal sealed class TelemetryIntake
     {
         var payload = content.Span;
         Messages++;
-        if (!_allowance.TryTake(message.Arrival))
+
+        // A program waits for each reading, so it cannot send too many.
+        if (!_settings.IsFedByProgram && !_allowance.TryTake(message.Arrival))
         {
             Lose(
                 DropReason.TooMany,

@@ -159,10 +159,33 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
+    /// <summary>Takes a reading of the hosting program. A program loses none, so no reading waits for a missing one.</summary>
+    /// <param name="cancellationToken">Cancels only the wait before the reading is taken.</param>
+    public async Task TakeAsync(TopicMessage message, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        Keep(_intake.Take(message));
+        if (_intake.IsHolding)
+        {
+            Keep(_intake.Tick(isEnding: true));
+        }
+
+        if (_store.UnsavedCount >= UnsavedAtMost && _faults.IsStoring)
+        {
+            await WriteAsync(CancellationToken.None);
+        }
+    }
+
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     /// <param name="rebirths">Asks Sparkplug nodes for births; null if the feed cannot send.</param>
     public void Start(ITopicFeed feed, RebirthRequests? rebirths = null)
     {
+        if (_settings.IsFedByProgram)
+        {
+            _tasks.StartAndRestart(s_restartAfter, _time, SaveAsync);
+            return;
+        }
+
         var allowed = _settings.Rebirth ? rebirths : null;
         if (allowed is not null)
         {

@@ -48,10 +48,18 @@ internal sealed partial class AgentBrokers(
         reporter.HasSensorBroker(() => sensors.Link.IsConnected);
         _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
         _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
-        return new(agent, sensors.Feed, sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
+        return new(agent, sensors.Feed, () => sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
         {
             SensorFault = () => sensors.Fault,
         };
+    }
+
+    /// <summary>Returns lines to the fleet's broker that can be used before it is connected. Posts never wait.</summary>
+    /// <param name="log">Receives lines about refused messages.</param>
+    public DatasetLines OpenEarly(Action<string> log)
+    {
+        _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
+        return new(agent, new LateFeed(_joined.Task), () => _session?.Bulk, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster);
     }
 
     /// <summary>Returns the session at the fleet's broker. The first call connects.</summary>

@@ -4,6 +4,7 @@ using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Sites;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Feeding;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live.Classifying;
@@ -69,7 +70,12 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _sensorFault = lines.SensorFault;
         Models = new(state);
         _reporter = new(time);
-        _collector = new TelemetryCollector(lines.Feed, state, time, log) { Found = found, HasMonitors = true };
+        _collector = new TelemetryCollector(lines.Feed, state, time, log)
+        {
+            Found = found,
+            HasMonitors = true,
+            Present = clock,
+        };
         _monitors = new LiveMonitors(
             _collector,
             new()
@@ -80,9 +86,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 DataFolder = dataFolder,
                 Models = Models,
                 Open = LiveClassifier.Open,
-                IsListening = () => lines.Sensors.IsConnected,
-                BrokerQuiet = () => lines.Sensors.Quiet,
-                Ping = lines.Sensors.Ping,
+                IsListening = () => lines.Sensors()?.IsConnected == true,
+                BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
+                Ping = () => lines.Sensors()?.Ping(),
                 Refuse = new RefusalEvents(lines.PostEvent, time).ReportAsync,
                 FindRetained = async (prefixes, token) => await RetainedLive.FindAsync(await lines.Fleet.WaitAsync(token), prefixes, token),
                 LastActive = lastActive,
@@ -94,6 +100,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 Time = clock ?? time,
             }
         );
+        Program = new(_collector, _monitors, log);
         Datasets = new TelemetryDatasets(_collector, s_firstRowsTimeout, new FileDatasets(_loader));
     }
 
@@ -101,6 +108,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
     public IDescribedDatasets Datasets { get; }
 
     public LiveMonitors Monitors => _monitors;
+
+    /// <summary>Takes the readings of the hosting program.</summary>
+    public ProgramIntake Program { get; }
 
     /// <summary>Models of jobs that monitors use.</summary>
     public JobModels Models { get; }
@@ -136,8 +146,12 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 .Telemetry.Sources.Where(static one => !new TopicScope(one).IsEmpty)
                 .Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
         ];
-        await _collector.ApplyAsync(sources, cancellationToken);
-        await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
+        using (await Program.PauseAsync(cancellationToken))
+        {
+            await _collector.ApplyAsync(sources, cancellationToken);
+            await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
+        }
+
         await _collector.StartFoundAsync(cancellationToken);
         _notifier?.KeepOnly([
             .. settings
@@ -182,6 +196,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        await Program.CloseAsync();
         await _monitors.DisposeAsync();
         await _collector.DisposeAsync();
     }

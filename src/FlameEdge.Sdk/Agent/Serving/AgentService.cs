@@ -6,6 +6,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
+using FlameEdge.Feeding;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.Live;
@@ -53,13 +54,26 @@ internal sealed partial class AgentService(
     private readonly Channel<AgentConfiguration> _locals = Channel.CreateBounded<AgentConfiguration>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
+    private volatile TaskCompletionSource? _changed;
     private bool _isReady;
+
+    /// <summary>The readings of the hosting program; null if it writes none. With them, the monitors do not wait for a broker.</summary>
+    public ReadingFeed? Readings { get; init; }
 
     /// <summary>Returns the last messages of a search for sensors. A new dataset begins with them.</summary>
     public Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
 
     /// <summary>Replaces the local configuration while the agent runs. Only keys that can also be set remotely take effect.</summary>
     public void Change(AgentConfiguration configuration) => _locals.Writer.TryWrite(configuration);
+
+    /// <summary>Like <see cref="Change"/>, and completes when the change has taken effect. Only one call may run at a time.</summary>
+    public Task ChangeAsync(AgentConfiguration configuration)
+    {
+        var changed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _changed = changed;
+        Change(configuration);
+        return changed.Task;
+    }
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => RunAsync(stoppingToken);
@@ -102,9 +116,11 @@ internal sealed partial class AgentService(
             var journal = new AgentJournal(state, clock);
             await using var brokers = new AgentBrokers(new(settings.Name), mqtt, notifier, loggers, time);
             var site = settings.SensorBroker is { } sensors ? brokers.OpenSite(sensors, ReportTelemetry) : null;
-            self.HasSensorBroker = site is null ? null : () => site.Sensors.IsConnected;
+            self.HasSensorBroker = site?.Sensors() is { } link ? () => link.IsConnected : null;
             self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, clock));
             var follower = new ClockFollower(clock, webhooks, journal, ReportTelemetry) { Own = self.Alarms };
+            site ??= Readings is null ? null : brokers.OpenEarly(ReportTelemetry);
+            await using var alarms = Readings?.Alarms.Open(settings.Name, journal);
             await using var datasets = new AgentDatasets(
                 site ?? DatasetLines.Of(await brokers.JoinAsync(token => BeatAsync(follower, token), stoppingToken)),
                 state,
@@ -122,12 +138,13 @@ internal sealed partial class AgentService(
             self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;
             self.Session = () => brokers.Session;
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
+            Readings?.Open(new(datasets.Program, local, ChangeAsync, stoppingToken));
             using var run = new AgentRun(parts, config, datasets);
             await TaskGroup.RunAsync(
                 stoppingToken,
                 token => ServeFleetAsync(run, brokers, policy, rules, state, () => stoppingToken.IsCancellationRequested, token),
                 follower.RunAsync,
-                token => config.FollowAsync(_locals.Reader, changed => ApplyAsync(run, changed, token), token),
+                token => config.FollowAsync(_locals.Reader, changed => ApplyLocalAsync(run, changed, token), token),
                 token => datasets.RunAsync(run.UpdateFacts, token),
                 token => ReportFaultsAsync(parts, run.UpdateFacts, token)
             );
@@ -238,6 +255,12 @@ internal sealed partial class AgentService(
         {
             notifier.Stopping();
         }
+    }
+
+    private async Task ApplyLocalAsync(AgentRun run, TopicConfiguration present, CancellationToken cancellationToken)
+    {
+        await ApplyAsync(run, present, cancellationToken);
+        _changed?.TrySetResult();
     }
 
     private async Task ApplyAsync(AgentRun run, TopicConfiguration present, CancellationToken cancellationToken)

@@ -5,14 +5,14 @@ using FlameEdge.Topology;
 namespace FlameEdge.Agent.Sites;
 
 /// <summary>Where an agent's datasets get the sensors' messages, and where their monitors publish.</summary>
-/// <param name="Sensors">The connection that carries <paramref name="Feed"/>. Silence timers follow it.</param>
+/// <param name="Sensors">Returns the connection of <paramref name="Feed"/>; null until there is one. Silence timers follow it.</param>
 /// <param name="PostEvent">Posts an event of the agent.</param>
 /// <param name="Fleet">Completes at the first connection to the fleet's broker.</param>
 /// <param name="IsCluster">True if the fleet's broker is a cluster.</param>
 internal sealed record DatasetLines(
     AgentId Agent,
     ITopicFeed Feed,
-    MqttLink Sensors,
+    Func<MqttLink?> Sensors,
     ILiveBoard Board,
     Func<byte[], CancellationToken, Task> PostEvent,
     Task<MqttSession> Fleet,
@@ -27,7 +27,7 @@ internal sealed record DatasetLines(
         new(
             session.Agent,
             session.Feed,
-            session.Bulk,
+            () => session.Bulk,
             session.Live,
             (json, token) => session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), json, token),
             Task.FromResult(session),

@@ -1,0 +1,102 @@
+using FlameEdge.Feeding;
+using FlameEdge.Live.Journal;
+using FlameEdge.State;
+using FlameEdge.Testing;
+using FlameEdge.Watching;
+using static FlameEdge.AlarmChangeType;
+
+namespace FlameEdge.Sdk.Tests.Readings;
+
+/// <summary>Both streams of alarms report what a journal cannot give them.</summary>
+public class JournalFollowerTests
+{
+    private readonly TestClock _clock = new();
+    private List<JournalEntry> _journal = [];
+    private bool _isAway;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_follower_begins_at_its_time_and_reports_an_outage_once_and_each_gap()
+    {
+        Add(0, "old");
+        _clock.Advance(TimeSpan.FromMinutes(1));
+        var follower = new JournalFollower("hall", _clock.GetUtcNow(), ReadAsync, _clock);
+        Add(1, "a");
+        Assert.Equal([(Began, "a")], await NextAsync(follower));
+
+        _isAway = true;
+        Add(2, "b");
+        Assert.Equal([(Delayed, null)], await NextAsync(follower));
+        Assert.Empty(await NextAsync(follower));
+
+        _isAway = false;
+        Assert.Equal([(Began, "b")], await NextAsync(follower));
+        Assert.Empty(await NextAsync(follower));
+
+        Add(7, "c");
+        Assert.Equal([(Missed, null), (Began, "c")], await NextAsync(follower));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task A_follower_notices_a_new_journal_that_is_shorter_or_longer_than_the_old_one(int entries)
+    {
+        var follower = new JournalFollower("hall", _clock.GetUtcNow(), ReadAsync, _clock);
+        Assert.Empty(await NextAsync(follower));
+        Add(0, "a");
+        Add(1, "b");
+        Assert.Equal([(Began, "a"), (Began, "b")], await NextAsync(follower));
+
+        _journal = [];
+        for (var number = 0; number < entries; number++)
+        {
+            Add(number, "new");
+        }
+
+        var changes = await NextAsync(follower);
+        Assert.Equal([(Missed, null), .. Enumerable.Repeat((Began, (string?)"new"), entries)], changes);
+    }
+
+    [Fact]
+    public async Task A_reader_that_is_far_behind_when_its_agent_stops_is_told_how_much_it_misses()
+    {
+        await using var state = new MemoryStateStore();
+        var journal = new AgentJournal(state, _clock);
+        var alarms = new LocalAlarms().Open("hall", journal);
+        var entry = new JournalEntry("alarm", "hot")
+        {
+            Dataset = "presses",
+            Device = "a",
+            Time = _clock.GetUtcNow(),
+        };
+        await journal.WriteAsync([.. Enumerable.Repeat(entry, LocalAlarms.Kept + 5)], [], Token);
+        await journal.TidyAsync(Token);
+        await alarms.DisposeAsync();
+
+        var changes = await alarms.WatchAsync(since: null, static _ => true, _clock, Token).ToListAsync(Token);
+
+        Assert.Equal(Missed, changes[0].Type);
+        Assert.StartsWith("5 entries", changes[0].Text, StringComparison.Ordinal);
+        Assert.Equal(LocalAlarms.Kept, changes.Count(static change => change.Type == Began));
+    }
+
+    private static async Task<(AlarmChangeType, string?)[]> NextAsync(JournalFollower follower) =>
+        [.. (await follower.ReadAsync(isLost: false, Token)).Select(static change => (change.Type, change.Device))];
+
+    private void Add(long number, string device) =>
+        _journal.Insert(
+            0,
+            new("alarm", "hot")
+            {
+                Number = number,
+                Time = _clock.GetUtcNow(),
+                Dataset = "presses",
+                Device = device,
+            }
+        );
+
+    private Task<JournalReading> ReadAsync(TimeSpan length, int most, long? known, CancellationToken cancellationToken) =>
+        Task.FromResult(_isAway ? new("hall", []) : new JournalReading("hall", [.. _journal.Take(most)]) { IsAnswered = true });
+}
