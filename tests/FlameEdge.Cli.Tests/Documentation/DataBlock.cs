@@ -9,6 +9,8 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>Checks blocks of YAML and JSON: that they can be read at all, and by their mark that a program accepts them.</summary>
 internal static partial class DataBlock
 {
+    private const string From = "from: ";
+
     private static readonly JsonDocumentOptions s_lenient = new()
     {
         AllowTrailingCommas = true,
@@ -35,11 +37,19 @@ internal static partial class DataBlock
                     _ => null,
                 }
             ),
+            var mark when mark.StartsWith(From, StringComparison.Ordinal) => Task.FromResult(ExcerptFault(block, mark[From.Length..])),
             _ when block.Runs => Task.FromResult<string?>(null),
             var other => Task.FromResult<string?>(
-                $"nobody knows the mark '{other}'; there are run, shows, job, topology, configuration and policy"
+                $"nobody knows the mark '{other}'; there are run, shows, job, from, topology, configuration and policy"
             ),
         };
+
+    private static string? ExcerptFault(CodeBlock block, string file)
+    {
+        var source = File.ReadLines(Path.Combine(SharedData.RepositoryRoot, file)).Select(static line => line.Trim());
+        var missing = block.Lines.Select(static line => line.Trim()).Except(source, StringComparer.Ordinal).FirstOrDefault();
+        return missing is null ? null : $"{file} has no line '{missing}'";
+    }
 
     /// <summary>A part of a job is put in the place of that part of samples/federated-vibration.</summary>
     private static async Task<string?> ExpandAsync(string text, string language)

@@ -4,7 +4,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Layering;
 
 /// <summary>A library is a guest in its process. Only the places listed here may change something for all of it.</summary>
-/// <remarks>A new place that another program can reach also needs a row in docs/csharp.md.</remarks>
+/// <remarks>A new place that another program can reach also needs a row in docs/csharp-hosting.md.</remarks>
 public sealed class ProcessWideTests
 {
     private static readonly string[] s_programs = ["FlameEdge.Agent", "FlameEdge.Agent.Torch", "FlameEdge.Cli", "FlameEdge.View"];
@@ -15,7 +15,7 @@ public sealed class ProcessWideTests
         ["collections"] = (
             @"\bGC\.(Collect|WaitFor|TryStartNoGC|RefreshMemoryLimit|GetTotalMemory\((\w+: )?true)|\bGCSettings\.",
             "GC.Collect();",
-            ["Files/HeapRoom.cs", "Agents/MemoryReturn.cs", "FlameEdge.Torch/"]
+            ["Files/HeapRoom.cs", "Agents/MemoryReturn.cs", "FlameEdge.Torch/TorchTrainer.cs"]
         ),
         ["the C library's heap"] = (
             @"malloc_trim|mallopt|\bFreedMemory\.",
@@ -25,7 +25,7 @@ public sealed class ProcessWideTests
         ["environment"] = (
             @"SetEnvironmentVariable|""(set|put|unset)env""|SetCurrentDirectory|CurrentDirectory = |AppContext\.Set",
             """EntryPoint = "setenv",""",
-            ["FlameEdge.Onnx/", "FlameEdge.Torch/"]
+            ["FlameEdge.Onnx/Telemetry.cs", "Native/TorchRuntime.cs"]
         ),
         ["threads"] = (
             @"ThreadPool\.Set|PriorityClass = |ProcessorAffinity = |""(setpriority|nice|setrlimit|sched_set\w+)""",
@@ -42,7 +42,7 @@ public sealed class ProcessWideTests
         ["the end of the process"] = (
             @"Environment\.(Exit|FailFast)|GetCurrentProcess\(\)\.Kill",
             "Environment.ExitCode = 1;",
-            ["Diagnostics/CrashPoint.cs", "FlameEdge.Sdk/Hosting/"]
+            ["Diagnostics/CrashPoint.cs", "Hosting/HostExit.cs"]
         ),
         ["umask"] = (@"""umask""", """EntryPoint = "umask")]""", ["Files/PrivateFiles.cs"]),
         ["other libraries' globals"] = (
