@@ -156,14 +156,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
         }
 
-        throw new JobFailedException(
-            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; "
-                + $"is it running on this broker, with the same {Names.Prefix}, "
-                + $"and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)"
-        )
-        {
-            IsTimeout = true,
-        };
+        throw NoAnswer($", and may '{Self}' write to job/{job}/{Self}/desired");
     }
 
     /// <summary>
@@ -217,16 +210,23 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             return;
         }
 
-        throw new JobFailedException(
+        throw NoAnswer(string.Empty);
+    }
+
+    public ValueTask DisposeAsync() => session.DisposeAsync();
+
+    private JobFailedException NoAnswer(string furtherCheck) =>
+        new(
             $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; "
-                + $"is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)"
+                + (
+                    session.IsConnected
+                        ? $"is it running on this broker, with the same {Names.Prefix}{furtherCheck}? ({Names.Controller} names another one)"
+                        : "the connection to the broker is lost, so check that the broker runs"
+                )
         )
         {
             IsTimeout = true,
         };
-    }
-
-    public ValueTask DisposeAsync() => session.DisposeAsync();
 
     // A request is not retained, so it is repeated in case the controller is still starting. The controller acts on it once. The repeats
     // stop at the answer, because a later repeat could delete a job that was submitted again.
