@@ -6,7 +6,14 @@ namespace FlameEdge.Packages.Tests;
 /// <summary>The C# programs that pages and the packages' own readmes show.</summary>
 public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
 {
-    private static readonly string[] s_pages = ["docs/csharp.md", "docs/csharp-readings.md", "docs/predict.md"];
+    private static readonly string[] s_pages =
+    [
+        "docs/csharp.md",
+        "docs/csharp-hosting.md",
+        "docs/csharp-kinds.md",
+        "docs/csharp-readings.md",
+        "docs/predict.md",
+    ];
     private readonly UserFolder _user = new(packed.Path);
 
     public void Dispose() => _user.Dispose();
@@ -36,8 +43,9 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
         await _user.DotNetAsync("build", _user.Solution(blocks.Index().Select(block => $"block-{block.Index}")), "-nodeReuse:false");
     }
 
+    // A block with a mark is an excerpt, which the tests of the pages compare with its file.
     [GeneratedRegex(
-        "^```csharp\n(?<code>.*?)^```$",
+        "(?<!-->\n)^```csharp\n(?<code>.*?)^```$",
         RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture,
         10_000
     )]
