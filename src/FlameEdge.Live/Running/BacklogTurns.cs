@@ -1,4 +1,3 @@
-using FlameEdge.Live.Playing;
 using FlameEdge.Telemetry;
 using FlameEdge.Waiting;
 

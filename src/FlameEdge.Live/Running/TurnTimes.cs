@@ -1,6 +1,6 @@
-namespace FlameEdge.Live.Playing;
+namespace FlameEdge.Live.Running;
 
-/// <summary>The times between two rows at which a replay takes a turn.</summary>
+/// <summary>The times between two rows at which a replay or a backlog takes a turn.</summary>
 /// <remarks>An agent takes one each second. A replay takes only those that can change something, at the same whole seconds.</remarks>
 internal sealed class TurnTimes
 {
