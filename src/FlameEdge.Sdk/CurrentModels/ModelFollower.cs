@@ -185,7 +185,7 @@ internal sealed partial class ModelFollower : IDisposable
         }
         else if (isNews)
         {
-            LogNoVersion(Model.Job, choice.WhyNone.TrimEnd('.'), Model.Version ?? "no version");
+            LogNoVersion(Model.Job, choice.WhyNone, Model.Version ?? "no version");
         }
     }
 

@@ -31,7 +31,7 @@ internal sealed class ModelRecipe(HostedParts parts, string job) : IStartChecked
         // Two programs of one user may follow jobs of the same name in different fleets.
         var program = SafeName.From(services.GetService<IHostEnvironment>()?.ApplicationName ?? string.Empty) ?? "program";
         var folder = options.State is { Length: > 0 } given ? given : Path.Combine(HostedState.FolderOf("models"), program);
-        return _follower = new(
+        var follower = new ModelFollower(
             job,
             options.Group,
             services.GetRequiredService<FlameEdgeClient>().VersionsOf(job),
@@ -39,6 +39,7 @@ internal sealed class ModelRecipe(HostedParts parts, string job) : IStartChecked
             services.GetService<TimeProvider>() ?? TimeProvider.System,
             services.GetService<ILogger<CurrentModel>>() ?? NullLogger<CurrentModel>.Instance
         );
+        return _follower = follower; // The host's services dispose it.
     }
 
     /// <inheritdoc/>

@@ -60,7 +60,7 @@ internal sealed record VersionChoice(string? Name, string WhyNone, IReadOnlyList
     private static string NameOf(JobVersion version) => version.Name;
 
     private static string NotCompleted(JobStatus status) =>
-        $"no run has completed, and the job is {Lower(status.State)}{(status.Reason is { } reason ? $": {reason}" : string.Empty)}";
+        $"no run has completed, and the job is {Lower(status.State)}{(status.Reason is { } reason ? $": {reason.TrimEnd('.')}" : string.Empty)}";
 
     private static string Lower(Enum state) => state.ToString().ToLowerInvariant();
 }

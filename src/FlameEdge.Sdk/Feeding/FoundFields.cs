@@ -75,7 +75,8 @@ internal sealed partial class FoundFields(ILogger logger)
         _names[dataset] = [.. reading.Values.Keys];
         _open.TryRemove(dataset, out _);
         var others = reading.Values.Keys.Except(found.Fields.Concat(found.States).Select(reading.KeyOf).OfType<string>());
-        LogFound(dataset, ListOf(found.Fields), ListOf(found.States), ListOf(others));
+        var (fields, states, leftOut) = (ListOf(found.Fields), ListOf(found.States), ListOf(others));
+        LogFound(dataset, fields, states, leftOut);
     }
 
     private static (ReadingFields, AgentConfiguration) Find(

@@ -105,5 +105,5 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
     // The rows have no separator and no header.
     private static bool IsOfColumns(string key) => s_keys.Contains(key.Split('.')[0]) && key is not ("csv.separator" or "csv.header");
 
-    private static ArgumentException Wrong(string message) => new(message);
+    private static ArgumentException Wrong(string message, string parameter = "options") => new(message, parameter);
 }

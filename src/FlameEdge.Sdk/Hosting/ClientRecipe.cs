@@ -22,8 +22,11 @@ internal sealed class ClientRecipe(HostedParts parts) : IStartChecked, IHealthSo
     public void Configure(Action<FlameEdgeClientOptions>? configure) => _configure += configure;
 
     /// <summary>Creates the host's client.</summary>
-    public FlameEdgeClient Open(IServiceProvider services) =>
-        _client = new(Read, isPatient: true, services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
+    public FlameEdgeClient Open(IServiceProvider services)
+    {
+        var client = new FlameEdgeClient(Read, isPatient: true, services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
+        return _client = client; // The host's services dispose it.
+    }
 
     /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid. The message names the key.</exception>
     public FlameEdgeClientOptions Read()

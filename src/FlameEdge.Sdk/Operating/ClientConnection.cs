@@ -55,9 +55,9 @@ internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read
             {
                 // The attempt of another call had begun earlier, so this call has time left.
             }
-            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            catch (OperationCanceledException ended) when (!cancellationToken.IsCancellationRequested)
             {
-                throw new ObjectDisposedException(typeof(FlameEdgeClient).FullName);
+                throw new ObjectDisposedException("The client was disposed while it connected", ended);
             }
         }
 
