@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Evaluation;
@@ -11,7 +12,6 @@ using FlameEdge.Onnx.Optimizers;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
-using FlameEdge.Waiting;
 using Google.Protobuf;
 
 namespace FlameEdge.Onnx;

@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 using FlameEdge.Data;
 using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
-using FlameEdge.Waiting;
 
 namespace FlameEdge;
 

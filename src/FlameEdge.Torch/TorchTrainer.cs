@@ -7,7 +7,6 @@ using FlameEdge.Torch.Modules;
 using FlameEdge.Torch.Native;
 using FlameEdge.Torch.Passes;
 using FlameEdge.Torch.Training;
-using FlameEdge.Waiting;
 using static TorchSharp.torch;
 
 namespace FlameEdge.Torch;

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.IO.MemoryMappedFiles;
 using System.Runtime.InteropServices;
-using FlameEdge.Waiting;
 using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Files;

@@ -1,4 +1,4 @@
-using FlameEdge.Waiting;
+using FlameEdge.Files;
 
 namespace FlameEdge.Models;
 

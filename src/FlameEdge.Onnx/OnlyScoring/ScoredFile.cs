@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
-using FlameEdge.Waiting;
 using Google.Protobuf;
 
 namespace FlameEdge.Onnx.OnlyScoring;

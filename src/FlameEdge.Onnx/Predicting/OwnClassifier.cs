@@ -1,11 +1,11 @@
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Telemetry;
-using FlameEdge.Waiting;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Training;
-using FlameEdge.Waiting;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;

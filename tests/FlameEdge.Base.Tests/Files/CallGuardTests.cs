@@ -1,6 +1,6 @@
-using FlameEdge.Waiting;
+using FlameEdge.Files;
 
-namespace FlameEdge.Tests.Waiting;
+namespace FlameEdge.Tests.Files;
 
 public sealed class CallGuardTests
 {

@@ -1,4 +1,4 @@
-namespace FlameEdge.Waiting;
+namespace FlameEdge.Files;
 
 /// <summary>
 /// Lets one thread dispose an object with native memory while other threads use it. Running calls finish, and the last of them frees the
