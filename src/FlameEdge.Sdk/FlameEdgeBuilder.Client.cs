@@ -77,7 +77,7 @@ public sealed partial class FlameEdgeBuilder
         _parts.Health.Add(model);
         Services.AddKeyedSingleton(job, (services, _) => model.Open(services));
         Services.AddKeyedSingleton(job, (services, _) => services.GetRequiredKeyedService<ModelFollower>(job).Model);
-        Services.AddSingleton<IHostedService>(services => new HostedModel(job, services));
+        Services.AddSingleton<IHostedService>(services => new HostedModel(model, services));
         Services.TryAddSingleton(OnlyModel);
         return model;
     }

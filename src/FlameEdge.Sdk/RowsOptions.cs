@@ -5,10 +5,13 @@ namespace FlameEdge;
 /// <summary>What the columns of rows from your code mean. By default each column of numbers or yes/no values is learned from.</summary>
 public class RowsOptions
 {
-    /// <summary>The columns to learn from; empty to find them.</summary>
+    /// <summary>The columns of numbers to learn from. If this and <see cref="Categories"/> are empty, the columns are found.</summary>
     public IList<string> Features { get; } = [];
 
-    /// <summary>Columns that are not learned from, such as an id. Use it only without <see cref="Features"/>.</summary>
+    /// <summary>The columns of texts or enums to learn from. If you name any, also name the numbers in <see cref="Features"/>.</summary>
+    public IList<string> Categories { get; } = [];
+
+    /// <summary>Columns that are not learned from, such as an id. Use it only if the columns are found.</summary>
     public IList<string> Ignore { get; } = [];
 
     /// <summary>The names of the classes; empty to take them from the rows.</summary>

@@ -1,20 +1,23 @@
+using FlameEdge.Hosting;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.CurrentModels;
 
-/// <summary>Follows a job while its host runs. The model stays usable until the host is disposed, for requests that are still running.</summary>
-internal sealed class HostedModel(string job, IServiceProvider services) : BackgroundService
+/// <summary>Follows a job while its host runs. The model stays usable until the host is disposed, for requests that still run.</summary>
+internal sealed class HostedModel : HostedService
 {
-    private ModelFollower? _follower;
+    private readonly Lazy<ModelFollower> _follower;
+
+    public HostedModel(ModelRecipe model, IServiceProvider services)
+        : base(model.Life, services) => _follower = new(() => services.GetRequiredKeyedService<ModelFollower>(model.Job));
 
     /// <summary>Opens the stored copy before the host's later services start.</summary>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        _follower = services.GetRequiredKeyedService<ModelFollower>(job);
+        _ = _follower.Value;
         return base.StartAsync(cancellationToken);
     }
 
     /// <inheritdoc/>
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => _follower!.RunAsync(stoppingToken); // Set at the start.
+    protected override Task RunAsync(CancellationToken stoppingToken) => _follower.Value.RunAsync(stoppingToken);
 }

@@ -20,6 +20,12 @@ internal sealed class ModelRecipe(HostedParts parts, string job) : IStartChecked
     public string? WhyNotReady =>
         _follower is { Model.Version: not null } ? null : $"the model of '{job}': {_follower?.WhyNone ?? "starting"}";
 
+    /// <inheritdoc/>
+    public string? WhyNotLive => Life.WhyNotLive;
+
+    /// <summary>Records the end of following the job.</summary>
+    public ServiceLife Life { get; } = new($"the model of '{job}'");
+
     /// <summary>Adds options from the host's code.</summary>
     public void Configure(Action<CurrentModelOptions>? configure) => _configure += configure;
 

@@ -39,7 +39,7 @@ internal sealed class NamedDatasets
         RequireFree(name);
         var options = new RowsOptions();
         configure?.Invoke(options);
-        var entry = RowsEntry.Of<T>(options);
+        var entry = RowsEntry.Of<T>(options, label);
         _datasets.Add(new(name), entry.Declare(name, label, entry.RowsOf(name, read)));
     }
 

@@ -26,6 +26,12 @@ internal static class RecordColumns<[DynamicallyAccessedMembers(RecordRows.Membe
     public static IReadOnlyList<string> LeftOut { get; } =
     [.. s_members.Where(static member => !IsOneValue(member.Type)).Select(static member => member.Name)];
 
+    /// <summary>The columns that are enums.</summary>
+    public static IEnumerable<string> Enums =>
+        s_members
+            .Where(static member => (Nullable.GetUnderlyingType(member.Type) ?? member.Type).IsEnum)
+            .Select(static member => member.Name);
+
     // A derived type's member hides one of the same name, and is listed first.
     private static IEnumerable<(string Name, Type Type, Func<object, object?> Read)> Members()
     {

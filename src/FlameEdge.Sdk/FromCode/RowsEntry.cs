@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.FromCode;
 
 /// <summary>Describes rows from code as an entry under <c>datasets</c>, so that they get the defaults and checks of a csv file.</summary>
-internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftOut)
+internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftOut, IReadOnlyList<string> enums)
 {
     private static readonly string[] s_keys =
     [
@@ -30,8 +30,10 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
     ];
 
     /// <summary>Creates the entry for rows of a type.</summary>
-    public static RowsEntry Of<[DynamicallyAccessedMembers(RecordRows.Members)] T>(RowsOptions options) =>
-        new(options, RecordRows.IsRecord<T>() ? RecordColumns<T>.LeftOut : []);
+    public static RowsEntry Of<[DynamicallyAccessedMembers(RecordRows.Members)] T>(RowsOptions options, string label) =>
+        RecordRows.IsRecord<T>()
+            ? new(options, RecordColumns<T>.LeftOut, [.. RecordColumns<T>.Enums.Except([label], StringComparer.OrdinalIgnoreCase)])
+            : new(options, [], []);
 
     /// <summary>Creates the dataset that an agent or a run has under this name.</summary>
     /// <exception cref="ArgumentException">The name or an option is not valid.</exception>
@@ -71,7 +73,8 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
         new(name, token => read(token).Select(RecordRows.Of))
         {
             Timeout = options.Timeout,
-            LeftOut = options.Features.Count > 0 ? [] : [.. leftOut.Except(options.Ignore, StringComparer.OrdinalIgnoreCase)],
+            LeftOut = Unmentioned(leftOut),
+            UnusedEnums = Unmentioned(enums),
         };
 
     /// <summary>Sets the keys of the options in an entry.</summary>
@@ -84,13 +87,18 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
             throw Wrong($"Settings has '{other}', which rows from code cannot have. They have {string.Join(", ", s_keys)}");
         }
 
-        var ignored = options.Ignore.Except(leftOut, StringComparer.OrdinalIgnoreCase);
-        foreach (var (key, names) in new[] { ("features", options.Features), ("ignore", ignored), ("classes", options.Classes) })
+        var place = entry.Position;
+        SpecNode Name(string name) => new SpecScalar(place, escape(name));
+        var categories = options.Categories.Select(name => new SpecMapping(place, [new(new(place, "category"), Name(name))]));
+        (string Key, SpecNode[] Items)[] lists =
+        [
+            ("features", [.. options.Features.Select(Name), .. categories]),
+            ("ignore", [.. options.Ignore.Except(leftOut, StringComparer.OrdinalIgnoreCase).Select(Name)]),
+            ("classes", [.. options.Classes.Select(Name)]),
+        ];
+        foreach (var (key, items) in lists.Where(static list => list.Items.Length > 0))
         {
-            if (names.Select(name => new SpecScalar(entry.Position, escape(name))).ToList() is { Count: > 0 } list)
-            {
-                entry.Set(new(entry.Position, key), new SpecSequence(entry.Position, list));
-            }
+            entry.Set(new(place, key), new SpecSequence(place, items));
         }
 
         var problems = new SpecProblems();
@@ -101,6 +109,11 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
             throw Wrong(string.Join('\n', problems.All));
         }
     }
+
+    private string[] Unmentioned(IReadOnlyList<string> members) =>
+        options.Features.Count + options.Categories.Count > 0 || options.Settings.ContainsKey("features")
+            ? []
+            : [.. members.Except(options.Ignore, StringComparer.OrdinalIgnoreCase)];
 
     // The rows have no separator and no header.
     private static bool IsOfColumns(string key) => s_keys.Contains(key.Split('.')[0]) && key is not ("csv.separator" or "csv.header");

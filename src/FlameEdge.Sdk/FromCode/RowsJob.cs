@@ -17,7 +17,7 @@ internal static class RowsJob
         RowsJobOptions options
     )
     {
-        var entry = RowsEntry.Of<T>(options);
+        var entry = RowsEntry.Of<T>(options, label);
         var rows = trainers.ToDictionary(static one => one.Key, one => entry.RowsOf(one.Key, _ => one.Value), StringComparer.Ordinal);
         var job = new CsvJob([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
         {

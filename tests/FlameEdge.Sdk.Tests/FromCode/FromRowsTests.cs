@@ -127,6 +127,50 @@ public sealed class FromRowsTests : IDisposable
         Assert.Equal(("Good", "Worn"), (ClassAt(1.2), ClassAt(2.2)));
     }
 
+    [Theory]
+    [InlineData("1,43", 0, null)]
+    [InlineData("1,430", 0, "can be read in two ways")]
+    [InlineData("1,43", 0.5, "rows:2: 'wear' has both numbers and texts with a comma")]
+    [InlineData("1,430", 0.5, "rows:2: 'wear' has both numbers and texts with a comma")]
+    public async Task A_number_among_texts_does_not_change_what_their_comma_means(string text, double number, string? refusal)
+    {
+        var rows = Rows(row => new() { ["wear"] = row % 2 == 0 ? number : text, ["state"] = (Condition)(row % 2) });
+        var run = RunAsync(FlameEdgeJob.FromRows(rows, "state", new() { Model = new() { Kind = "softmax" } }));
+
+        if (refusal is not null)
+        {
+            Assert.Contains(refusal, (await Assert.ThrowsAsync<DatasetException>(() => run)).Message, StringComparison.Ordinal);
+            return;
+        }
+
+        using var result = await run;
+        Assert.Equal("Worn", result.Model.Predict(new { Wear = 1.43 }).Class);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_enum_is_learned_as_a_category_or_named_as_left_out(bool isCategory)
+    {
+        using var log = new TestLog();
+        var rows = AsyncEnumerable
+            .Range(0, 60)
+            .Select(static row => new
+            {
+                Tool = (Condition)(row % 2),
+                Noise = row % 7,
+                State = (Condition)(row % 2),
+            });
+        RowsJobOptions options = isCategory ? new() { Features = { "Noise" }, Categories = { "Tool" } } : new();
+        options.Model = new() { Kind = "softmax" };
+
+        var job = FlameEdgeJob.FromRows(rows, "State", options);
+        using var result = await FlameEdgeJob.RunAsync(job, new() { Loggers = log, Simulate = true }, cancellationToken: Token);
+
+        Assert.Equal(isCategory, result.Accuracy == 1);
+        Assert.Equal(isCategory ? 0 : 1, log.Lines.Count(static line => line.Contains("' is an enum", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task Rows_may_differ_in_the_order_and_the_presence_of_their_columns()
     {

@@ -16,6 +16,9 @@ internal sealed class RowWriter(TextWriter text, string dataset)
     // A table in memory has this limit too. It ends a stream that has no end, before the disk is full.
     private const long MaxChars = 1L << 33;
 
+    // Such a whole number is written as 1.5E+15.
+    private const double LeastWithExponent = 1e15;
+
     private static readonly SearchValues<char> s_quoted = SearchValues.Create(",\"\r\n");
 
     private readonly List<Column> _columns = [];
@@ -33,8 +36,8 @@ internal sealed class RowWriter(TextWriter text, string dataset)
     /// <param name="stated">The mark that the dataset states for texts; null to find it.</param>
     public char?[] Marks(char? stated)
     {
-        var found = FormFinder.Settle(_columns.ConvertAll(static column => column.HasNumbers ? default : column.Marks));
-        return [.. _columns.Select((column, at) => column.HasNumbers ? '.' : stated ?? found[at])];
+        var found = FormFinder.Settle(_columns.ConvertAll(static column => column.HasPoints ? default : column.Marks));
+        return [.. _columns.Select((column, at) => column.HasPoints ? '.' : stated ?? found[at])];
     }
 
     /// <exception cref="DatasetException">A value is no number or text, or there are too many.</exception>
@@ -91,7 +94,7 @@ internal sealed class RowWriter(TextWriter text, string dataset)
         {
             // Most cells are these, and need no text of their own.
             column.Number = number;
-            column.HasNumbers |= !double.IsNaN(number);
+            column.HasPoints |= double.IsFinite(number) && (!double.IsInteger(number) || Math.Abs(number) >= LeastWithExponent);
             return;
         }
 
@@ -101,7 +104,7 @@ internal sealed class RowWriter(TextWriter text, string dataset)
             );
         if (value is not null && column.Cell.Length > 0 && RowValues.IsNumber(value))
         {
-            column.HasNumbers = true;
+            column.HasPoints |= column.Cell.Contains('.', StringComparison.Ordinal);
         }
         else if (column.Cell.AsSpan().ContainsAny(',', '.') && CsvLayout.IsNumber(column.Cell))
         {
@@ -111,6 +114,11 @@ internal sealed class RowWriter(TextWriter text, string dataset)
 
     private void Write(Column column)
     {
+        if (column is { HasPoints: true, Marks: { Commas: > 0 } or { EitherComma: > 0 } })
+        {
+            throw Fault($"'{column.Name}' has both numbers and texts with a comma; give all its values as numbers, or all as texts");
+        }
+
         Span<char> digits = stackalloc char[32];
         ReadOnlySpan<char> cell =
             !double.IsNaN(column.Number) && column.Number.TryFormat(digits, out var length, provider: CultureInfo.InvariantCulture)
@@ -139,8 +147,8 @@ internal sealed class RowWriter(TextWriter text, string dataset)
         /// <summary>The present row's cell for any other value.</summary>
         public string Cell { get; set; } = string.Empty;
 
-        /// <summary>True if the program has given a number, and not only texts.</summary>
-        public bool HasNumbers { get; set; }
+        /// <summary>True if the program has given a number, and not a text, whose cell has a decimal point.</summary>
+        public bool HasPoints { get; set; }
 
         public DecimalMarks Marks => _marks;
 
