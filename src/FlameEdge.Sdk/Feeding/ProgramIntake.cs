@@ -72,7 +72,7 @@ internal sealed class ProgramIntake(TelemetryCollector collector, LiveMonitors m
             intake.HasWarned = true;
             log(
                 $"telemetry '{dataset}': a reading of {ReceivedText.Quote(reading.Device)} is {TimeWords.Of(age)} older than the monitor's "
-                    + "time, which does not go back. Such readings are judged as if they were measured now. "
+                    + "time, which does not go back. If such a reading raises an alarm, the alarm has the monitor's time. "
                     + "Write a backlog first after the start, with all devices in the order of time."
             );
         }

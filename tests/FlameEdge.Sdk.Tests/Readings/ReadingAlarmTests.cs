@@ -170,5 +170,40 @@ public class ReadingAlarmTests
         Assert.Contains(host.Host.Log.Warnings, static line => line.Contains("older than the monitor's time", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_reading_before_its_devices_newest_is_judged_or_reported_and_the_reports_are_bounded()
+    {
+        await using var host = await StartAsync(static flame => flame.AddReadings("presses").AddMonitor("presses", LimitOil));
+        (string Device, double Second)[] older = [("between", 670.5), ("same", 670), ("far", 100.5), ("newest", 699)];
+        for (var second = 0; second < 700; second++)
+        {
+            foreach (var (device, _) in older)
+            {
+                await WriteAsync(device, 60, second);
+            }
+        }
+
+        await WriteAsync("same", 60, 690);
+        foreach (var (device, second) in older)
+        {
+            await WriteAsync(device, 97, second);
+        }
+
+        for (var step = 0; step < 20; step++)
+        {
+            await WriteAsync("many", 60, 699 - (step * 30));
+        }
+
+        Assert.Equal("newest", Assert.Single(await host.StopAsync()).Device);
+        var warnings = host.Host.Log.Warnings.Where(static line => line.Contains("does not judge", StringComparison.Ordinal)).ToList();
+        Assert.Equal(10, warnings.Count);
+        Assert.Matches("between.* is 28.5 s older", warnings[0]);
+        Assert.Matches("same.* is 29 s older", warnings[1]);
+        Assert.Matches("far.* is 598.5 s older", warnings[2]);
+
+        Task WriteAsync(string device, int oil, double second) =>
+            host.Readings.WriteAsync("presses", device, new { oil }, s_monday.AddSeconds(second), Token);
+    }
+
     private sealed record Press(double Oil, int Load, bool IsOpen, DateTimeOffset Built);
 }

@@ -22,6 +22,7 @@ internal sealed class DeviceReadings(
 
     private readonly bool[] _isOwn = [.. fields.Select(settings.Topics.ContainsKey)];
     private readonly List<SampleWindow> _complete = [];
+    private readonly OlderReadings _older = new(drops);
 
     /// <summary>The number of windows that were discarded because messages were missing.</summary>
     public long Gaps { get; private set; }
@@ -30,7 +31,7 @@ internal sealed class DeviceReadings(
     public TelemetryDevice Create(string name) =>
         new(name)
         {
-            Order = settings.HasTimes ? new(settings.RateHz, DropWrongTime) : null,
+            Order = settings.HasTimes ? NewOrder(name) : null,
             Latest = new(_isOwn),
             Counters = [.. fields.Select(field => settings.Counters.Contains(field) ? new CounterRate() : null)],
             Rising =
@@ -113,6 +114,12 @@ internal sealed class DeviceReadings(
         drops.Count(DropReason.ClassChanged, device.Windows.Clear());
         device.Latest.Clear();
     }
+
+    private ReadingOrder NewOrder(string device) =>
+        new(settings.RateHz, DropWrongTime)
+        {
+            NoteOlder = settings.IsFedByProgram ? (reading, age) => _older.Note(device, age, reading.Arrival) : null,
+        };
 
     private IWindowCutter NewWindows() =>
         WindowBuffer.IsByTime(settings) ? new TimedWindows(settings, fields) : new CountedWindows(settings, fields.Count);

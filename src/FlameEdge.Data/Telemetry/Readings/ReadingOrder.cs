@@ -27,6 +27,9 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     /// </summary>
     public bool IsHolding => _early.Count > 0 || HasLeapt;
 
+    /// <summary>Receives each new reading that is older than the newest used one, with the difference in seconds. Null for none.</summary>
+    public Action<TimedReading, double>? NoteOlder { get; init; }
+
     /// <summary>The usual seconds between two readings; 0 while that is not known.</summary>
     public double Step => _times.Step;
 
@@ -58,6 +61,11 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         if (_times.IsRepeated(reading) || Holds(_early, reading) || Holds(_doubted, reading))
         {
             return false;
+        }
+
+        if (!_times.IsEmpty && reading.Seconds < _times.Newest)
+        {
+            NoteOlder?.Invoke(reading, _times.Newest - reading.Seconds);
         }
 
         if (_doubted.Count > 0 && AgreesWithDoubted(reading))
