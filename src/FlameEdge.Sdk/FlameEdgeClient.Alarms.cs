@@ -15,7 +15,11 @@ public sealed partial class FlameEdgeClient
         WatchAlarmsAsync(_time.GetUtcNow(), cancellationToken);
 
     /// <summary>Streams the alarms of the whole fleet from a time on, for example after a restart of your program.</summary>
-    /// <param name="since">The earliest time by the agents' clocks, to the second. The journals reach back up to 400 days.</param>
+    /// <remarks>
+    /// For each agent, the stream begins at the journal's first entry at or after that time, and has all that were written later. Those of
+    /// a backlog can have earlier times.
+    /// </remarks>
+    /// <param name="since">The time to begin at, by the agents' clocks, to the second. The journals reach back up to 400 days.</param>
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="Diagnostics.ChannelException">The broker cannot be reached, or does not let this client read.</exception>
     public IAsyncEnumerable<AlarmChange> WatchAlarmsAsync(DateTimeOffset since, CancellationToken cancellationToken = default) =>

@@ -32,7 +32,7 @@ internal sealed class LocalAlarms : IAsyncDisposable
     }
 
     /// <summary>Streams the alarms until the journal is closed. Call it after <see cref="Opened"/>.</summary>
-    /// <param name="since">The earliest time; null for all of this run.</param>
+    /// <param name="since">The stream begins at the first entry at or after this time; null for all of this run.</param>
     /// <param name="isShown">Selects the datasets.</param>
     public async IAsyncEnumerable<AlarmChange> WatchAsync(
         DateTimeOffset? since,
@@ -42,16 +42,22 @@ internal sealed class LocalAlarms : IAsyncDisposable
     )
     {
         var place = await FindAsync(since, cancellationToken);
+        var hasBegun = since is null;
         while (await ReadAsync(place, cancellationToken) is { } part)
         {
             if (part.Next - place - part.Entries.Count is > 0 and var lost)
             {
+                // The first entry may be among the lost ones.
+                hasBegun = true;
                 var why = _closed.Task.IsCompleted ? "the agent has stopped" : "its journal was full or a file was damaged";
                 var text = $"{lost} entries of the agent's journal cannot be read any more, because {why}";
                 yield return AlarmChange.Notice(AlarmChangeType.Missed, _agent, text, time.GetUtcNow());
             }
 
-            foreach (var change in part.Entries.Where(entry => !(entry.Time < since)).Select(entry => AlarmChange.Of(_agent, entry)))
+            // Each dataset has its own clock, so later entries can have earlier times.
+            var entries = part.Entries.SkipWhile(entry => !hasBegun && entry.Time < since).ToList();
+            hasBegun |= entries.Count > 0;
+            foreach (var change in entries.Select(entry => AlarmChange.Of(_agent, entry)))
             {
                 if (change is { Type: AlarmChangeType.Missed } || (change is { Dataset: { } dataset } && isShown(dataset)))
                 {

@@ -4,7 +4,7 @@ using FlameEdge.Live.Journal;
 namespace FlameEdge.Watching;
 
 /// <summary>Finds the changes of alarms that one agent has added to its journal since the last call. Not thread-safe.</summary>
-/// <param name="since">The time of the earliest change that the first call returns.</param>
+/// <param name="since">The first call begins at the first entry at or after this time.</param>
 /// <param name="read">Reads the journal for a period, with a limit of entries, back to a known number.</param>
 internal sealed class JournalFollower(
     string agent,
@@ -63,7 +63,20 @@ internal sealed class JournalFollower(
         _last = newest.Entries is [var first, ..] ? first : null;
         _isEmpty = _last is null;
         var why = period.HasMore ? $"has more than {MaxEntries} entries in this period, so the older ones are left out" : period.Problem;
-        return ChangesOf(period.Entries.Where(entry => entry.Number <= _last?.Number && entry.Time >= _since), why);
+        if (period.Entries.LastOrDefault(entry => entry.Number <= _last?.Number && entry.Time >= _since) is not { } begin)
+        {
+            return ChangesOf([], why);
+        }
+
+        JournalEntry[] entries = [.. period.Entries.Where(entry => entry.Number >= begin.Number && entry.Number <= _last?.Number)];
+        if (entries.Length > _last?.Number - begin.Number)
+        {
+            return ChangesOf(entries, why);
+        }
+
+        // Each dataset has its own clock, so later entries can have times before the period.
+        _last = begin;
+        return [.. ChangesOf([begin], why), .. await ReadAsync(isLost: false, cancellationToken)];
     }
 
     private async Task<IReadOnlyList<AlarmChange>> ContinueAsync(CancellationToken cancellationToken)

@@ -82,21 +82,46 @@ public class JournalFollowerTests
         Assert.Equal(LocalAlarms.Kept, changes.Count(static change => change.Type == Began));
     }
 
+    [Fact]
+    public async Task Both_streams_resume_with_later_entries_that_have_earlier_times()
+    {
+        var since = _clock.GetUtcNow();
+        Add(0, "before", minutesAgo: 90);
+        Add(1, "live");
+        Add(2, "backlog", minutesAgo: 60);
+        Add(3, "recent", minutesAgo: 0.5);
+        await using var state = new MemoryStateStore();
+        var journal = new AgentJournal(state, _clock);
+        await journal.WriteAsync([.. _journal.AsEnumerable().Reverse()], [], Token);
+        var alarms = new LocalAlarms().Open("hall", journal);
+        await alarms.DisposeAsync();
+        var follower = new JournalFollower("hall", since, ReadAsync, _clock);
+
+        var local = await alarms.WatchAsync(since, static _ => true, _clock, Token).ToListAsync(Token);
+
+        Assert.Equal(["live", "backlog", "recent"], local.Select(static change => change.Device));
+        Assert.Equal([(Began, "live"), (Began, "backlog"), (Began, "recent")], await NextAsync(follower));
+        Assert.Empty(await NextAsync(follower));
+    }
+
     private static async Task<(AlarmChangeType, string?)[]> NextAsync(JournalFollower follower) =>
         [.. (await follower.ReadAsync(isLost: false, Token)).Select(static change => (change.Type, change.Device))];
 
-    private void Add(long number, string device) =>
+    private void Add(long number, string device, double minutesAgo = 0) =>
         _journal.Insert(
             0,
             new("alarm", "hot")
             {
                 Number = number,
-                Time = _clock.GetUtcNow(),
+                Time = _clock.GetUtcNow().AddMinutes(-minutesAgo),
                 Dataset = "presses",
                 Device = device,
             }
         );
 
-    private Task<JournalReading> ReadAsync(TimeSpan length, int most, long? known, CancellationToken cancellationToken) =>
-        Task.FromResult(_isAway ? new("hall", []) : new JournalReading("hall", [.. _journal.Take(most)]) { IsAnswered = true });
+    private Task<JournalReading> ReadAsync(TimeSpan length, int most, long? known, CancellationToken cancellationToken)
+    {
+        var entries = _journal.Where(entry => entry.Time >= _clock.GetUtcNow() - length).Take(most);
+        return Task.FromResult(_isAway ? new("hall", []) : new JournalReading("hall", [.. entries]) { IsAnswered = true });
+    }
 }
