@@ -34,12 +34,14 @@ public sealed class FlameEdgeReadings
         string device,
         T reading,
         CancellationToken cancellationToken = default
-    ) => _feed.WriteAsync(dataset, new(device, ReadingValues<T>.Of(reading), Time: null), _time, cancellationToken);
+    ) =>
+        _feed.WriteAsync(dataset, new(device, ReadingValues<T>.Of(reading), ReadingValues<T>.TypeOf, Time: null), _time, cancellationToken);
 
     /// <summary>Writes a reading with the time of its measurement. The task completes when the agent has taken it.</summary>
     /// <remarks>
     /// A backlog that is written first after the start, oldest first, is judged as if it had come on time. A reading that is older than the
-    /// monitor's time is judged at the monitor's time.
+    /// monitor's time is judged at the monitor's time. If it is also older than its device's newest reading, its numbers are usually not
+    /// judged, and the log has a warning.
     /// </remarks>
     /// <typeparam name="T">A dictionary of values by name, or your own type with a public property for each value.</typeparam>
     /// <param name="dataset">A dataset of <see cref="FlameEdgeBuilder.AddReadings"/>.</param>
@@ -56,7 +58,7 @@ public sealed class FlameEdgeReadings
         T reading,
         DateTimeOffset time,
         CancellationToken cancellationToken = default
-    ) => _feed.WriteAsync(dataset, new(device, ReadingValues<T>.Of(reading), time), _time, cancellationToken);
+    ) => _feed.WriteAsync(dataset, new(device, ReadingValues<T>.Of(reading), ReadingValues<T>.TypeOf, time), _time, cancellationToken);
 
     /// <summary>
     /// Streams each beginning, change and end of an alarm of these datasets since the agent's start, in order. The stream ends after the
@@ -68,7 +70,11 @@ public sealed class FlameEdgeReadings
         _feed.WatchAlarmsAsync(since: null, _time, cancellationToken);
 
     /// <summary>Streams the alarms from a time on, also those of earlier runs.</summary>
-    /// <param name="since">The earliest time, to the second. The journal reaches back up to 400 days.</param>
+    /// <remarks>
+    /// The stream begins at the journal's first entry at or after that time, and has all that were written later. Those of a backlog can
+    /// have earlier times. To resume, give the time of the last change that you have handled; some changes then come again.
+    /// </remarks>
+    /// <param name="since">The time to begin at, to the second. The journal reaches back up to 400 days.</param>
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="InvalidOperationException">The agent has failed, or the host has not started it within 30 s.</exception>
     public IAsyncEnumerable<AlarmChange> WatchAlarmsAsync(DateTimeOffset since, CancellationToken cancellationToken = default) =>

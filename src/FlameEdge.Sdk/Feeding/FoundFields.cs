@@ -74,9 +74,15 @@ internal sealed partial class FoundFields(ILogger logger)
 
         _names[dataset] = [.. reading.Values.Keys];
         _open.TryRemove(dataset, out _);
-        var others = reading.Values.Keys.Except(found.Fields.Concat(found.States).Select(reading.KeyOf).OfType<string>());
+        var others = reading.Values.Keys.Except(found.Fields.Concat(found.States).Select(reading.KeyOf).OfType<string>()).ToList();
         var (fields, states, leftOut) = (ListOf(found.Fields), ListOf(found.States), ListOf(others));
         LogFound(dataset, fields, states, leftOut);
+        var label = LabelsOf(before, dataset).Select(reading.KeyOf).OfType<string>();
+        var unknown = string.Join(", ", others.Except(label).Where(key => ReadingFields.IsUnknown(reading, key)));
+        if (unknown.Length > 0)
+        {
+            LogFurther(dataset, unknown);
+        }
     }
 
     private static (ReadingFields, AgentConfiguration) Find(
@@ -86,10 +92,7 @@ internal sealed partial class FoundFields(ILogger logger)
         ReadingFields? earlier
     )
     {
-        var label = before.Settings.Telemetry.Sources.First(source => source.Name == dataset).Label;
-        var found = ReadingFields
-            .NamedBy(before.Settings, dataset)
-            .With(reading, label.Fields.Append(label.Field).OfType<string>(), earlier);
+        var found = ReadingFields.NamedBy(before.Settings, dataset).With(reading, LabelsOf(before, dataset), earlier);
         var changed = found.In(before, dataset);
         if (changed.Faults is [var fault, ..])
         {
@@ -99,6 +102,12 @@ internal sealed partial class FoundFields(ILogger logger)
         // A reading that is refused must not decide anything.
         _ = new ReadingMessage(changed.Settings.Telemetry.Sources.First(source => source.Name == dataset)).Of(reading, time: null);
         return (found, changed);
+    }
+
+    private static IEnumerable<string> LabelsOf(AgentConfiguration configuration, string dataset)
+    {
+        var label = configuration.Settings.Telemetry.Sources.First(source => source.Name == dataset).Label;
+        return label.Fields.Append(label.Field).OfType<string>();
     }
 
     private static string FileOf(AgentConfiguration configuration, string dataset) =>

@@ -4,8 +4,14 @@ using FlameEdge.Telemetry.Payloads;
 namespace FlameEdge.Feeding;
 
 /// <summary>A reading as a program writes it.</summary>
+/// <param name="TypeOf">Returns the declared type of the value with a key; null if it has none.</param>
 /// <param name="Time">When it was measured; null for now.</param>
-internal sealed record ProgramReading(string Device, IReadOnlyDictionary<string, object?> Values, DateTimeOffset? Time)
+internal sealed record ProgramReading(
+    string Device,
+    IReadOnlyDictionary<string, object?> Values,
+    Func<string, Type?> TypeOf,
+    DateTimeOffset? Time
+)
 {
     // A clock that was never set counts from 1970.
     private static readonly DateTimeOffset s_earliest = DateTimeOffset.UnixEpoch.AddYears(1);

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Text.Json;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Data.Code;
@@ -10,6 +11,8 @@ internal sealed record ReadingFields(string[] Fields, string[] States)
 {
     /// <summary>The only field of a dataset that has had no reading. A dataset needs one.</summary>
     public const string Unknown = "(no reading yet)";
+
+    private static readonly Type?[] s_dates = [typeof(DateTime), typeof(DateTimeOffset), typeof(DateOnly)];
 
     /// <summary>The fields and states that the rules of a dataset's monitor name.</summary>
     public static ReadingFields NamedBy(AgentSettings settings, string dataset)
@@ -31,10 +34,7 @@ internal sealed record ReadingFields(string[] Fields, string[] States)
         var taken = Fields.Concat(States).Concat(labels).Select(reading.KeyOf).ToHashSet(StringComparer.Ordinal);
         var kinds = reading
             .Values.Where(one => !taken.Contains(one.Key))
-            .ToLookup(
-                one => IsState(RowValues.Unwrapped(one.Key, one.Value), earlier?.States.Contains(one.Key) == true),
-                static one => one.Key
-            );
+            .ToLookup(one => IsState(reading, one.Key, earlier), static one => one.Key);
         var found = new ReadingFields([.. Fields, .. kinds[false]], [.. States, .. kinds[true]]);
         return found.Fields.Length + found.States.Length == 0 ? throw ProgramReading.Refusal("The reading has no number, text or bool")
             : earlier is not null && found.IsSame(earlier) ? earlier
@@ -57,14 +57,44 @@ internal sealed record ReadingFields(string[] Fields, string[] States)
         return configuration.With(ConfigLayer.OfJson("code", ReadingDataset.Place, json));
     }
 
+    /// <summary>True if a value is missing and is not declared as a date, so it might be a field or a state.</summary>
+    public static bool IsUnknown(ProgramReading reading, string key) =>
+        IsMissing(RowValues.Unwrapped(key, reading.Values[key])) && !s_dates.Contains(reading.TypeOf(key));
+
+    private static bool IsMissing(object? value) =>
+        value is null or "" || (value is string text && ReadingMessage.NumberOf(text) is double.NaN);
+
+    // Null for a value that is neither, and for a missing one of an unknown kind. A guess could refuse all later readings.
+    private static bool? IsState(ProgramReading reading, string key, ReadingFields? earlier)
+    {
+        var value = RowValues.Unwrapped(key, reading.Values[key]);
+        bool? wasState =
+            earlier?.States.Contains(key) == true ? true
+            : earlier?.Fields.Contains(key) == true ? false
+            : null;
+        if (!IsMissing(value))
+        {
+            return IsState(value, wasState == true);
+        }
+
+        return reading.TypeOf(key) switch
+        {
+            // A text may also hold a number.
+            { } type when type == typeof(string) => wasState ?? true,
+            { } type when type == typeof(bool) || type.IsEnum => true,
+            { } type when Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.Decimal => false,
+            { } type when type.IsAssignableTo(typeof(IEnumerable)) => false,
+            _ => wasState,
+        };
+    }
+
     // Null for a value that is neither, such as a date.
     private static bool? IsState(object? value, bool wasState) =>
         value switch
         {
-            null or "" => wasState,
+            null => null,
             bool or Enum => true,
             string text when ReadingValue.TimeOf(text) is { Kind: ReadingTime.Kinds.Seconds } => null,
-            string text when ReadingMessage.NumberOf(text) is double.NaN => wasState,
 
             // A text such as 58,2 is a field, so that it is refused. As a state, nothing would check it.
             string text => wasState || !text.Any(char.IsAsciiDigit) || (text.Any(char.IsLetter) && ReadingMessage.NumberOf(text) is null),

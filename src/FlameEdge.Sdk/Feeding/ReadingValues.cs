@@ -31,6 +31,12 @@ internal static class ReadingValues<[DynamicallyAccessedMembers(RecordRows.Membe
         return values;
     }
 
+    /// <summary>The declared type of a value, without <see cref="Nullable{T}"/>. Null if the reading's type does not show it.</summary>
+    public static Type? TypeOf(string name) =>
+        typeof(T).IsAssignableTo(typeof(IEnumerable<KeyValuePair<string, double?>>)) ? typeof(double)
+        : RecordRows.IsRecord<T>() && RecordColumns<T>.TypeOf(name) is { } type ? Nullable.GetUnderlyingType(type) ?? type
+        : null;
+
     private static IEnumerable<(string Name, Func<object?, object?> Read)> Lists()
     {
         Type[] lists = [typeof(IEnumerable<double>), typeof(IEnumerable<float>), typeof(IEnumerable<int>), typeof(IEnumerable<short>)];

@@ -32,6 +32,9 @@ internal static class RecordColumns<[DynamicallyAccessedMembers(RecordRows.Membe
             .Where(static member => (Nullable.GetUnderlyingType(member.Type) ?? member.Type).IsEnum)
             .Select(static member => member.Name);
 
+    /// <summary>The declared type of a member; null if there is no such member.</summary>
+    public static Type? TypeOf(string name) => Array.Find(s_members, member => member.Name == name).Type;
+
     // A derived type's member hides one of the same name, and is listed first.
     private static IEnumerable<(string Name, Type Type, Func<object, object?> Read)> Members()
     {

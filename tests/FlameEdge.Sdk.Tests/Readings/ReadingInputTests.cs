@@ -74,6 +74,31 @@ public class ReadingInputTests
     }
 
     [Fact]
+    public async Task A_missing_value_in_the_first_record_takes_the_kind_of_its_property()
+    {
+        await using var host = await StartAsync(static flame => flame.AddReadings("presses").AddMonitor("presses", LimitOil));
+
+        await host.Readings.WriteAsync("presses", "a", new Sparse(60, null, null, null, null, null, null), Token);
+        await host.Readings.WriteAsync("presses", "a", new Sparse(90, 1, DayOfWeek.Monday, "jam", true, DateTime.UnixEpoch, [2]), Token);
+
+        Assert.Equal("limit", Assert.Single(await host.StopAsync()).Kind);
+        await host.Host.LoggedAsync("have the fields oil, Load, Samples, and the states Day, Fault, IsOpen. Other values: Built.");
+        Assert.DoesNotContain(host.Host.Log.Warnings, static line => line.Contains("does not use", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_missing_value_in_the_first_dictionary_is_left_out_with_a_warning()
+    {
+        await using var host = await StartAsync(static flame => flame.AddReadings("presses").AddMonitor("presses", LimitOil));
+
+        await host.Readings.WriteAsync("presses", "a", new Dictionary<string, object?> { ["oil"] = 60, ["fault"] = null }, Token);
+        await host.Readings.WriteAsync("presses", "a", new Dictionary<string, object?> { ["oil"] = 90, ["fault"] = "jam" }, Token);
+
+        Assert.Equal("limit", Assert.Single(await host.StopAsync()).Kind);
+        Assert.Contains(host.Host.Log.Warnings, static line => line.StartsWith("'presses' does not use fault,", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_reading_before_the_start_waits_for_it_and_one_after_the_stop_is_refused()
     {
         await using var host = new ReadingHost(static flame => flame.AddReadings("presses").AddMonitor("presses", LimitOil));
@@ -154,4 +179,6 @@ public class ReadingInputTests
         Assert.Contains("call AddAgent", await alone.RefusalAsync(), StringComparison.Ordinal);
         Assert.Contains("did you mean 'oli'?", await misfit.Host.RefusalAsync(), StringComparison.Ordinal);
     }
+
+    private sealed record Sparse(double Oil, int? Load, DayOfWeek? Day, string? Fault, bool? IsOpen, DateTime? Built, double[]? Samples);
 }
