@@ -64,7 +64,8 @@ internal static class RowsMemory
     private static double[] Measure(string way, string kind, int rows, string path)
     {
         string[] arguments = [typeof(RowsMemory).Assembly.Location, "rows", way, kind, rows.ToString(CultureInfo.InvariantCulture), path];
-        using var process = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!; // It has started.
+        var start = new ProcessStartInfo("dotnet", arguments) { UseShellExecute = false, RedirectStandardOutput = true };
+        using var process = Process.Start(start)!; // It has started, or has thrown.
         var figures = process.StandardOutput.ReadToEnd().Split(' ');
         process.WaitForExit();
         return Array.ConvertAll(figures, static figure => double.Parse(figure, CultureInfo.InvariantCulture));
