@@ -27,14 +27,7 @@ app.MapPost("/state", (Dictionary<string, object?> reading, CurrentModel model) 
     try
     {
         var found = model.Predict(reading);
-        return Results.Ok(
-            new
-            {
-                State = found.Class,
-                found.Confidence,
-                found.Version,
-            }
-        );
+        return Results.Ok(new Answer(found.Class, found.Confidence, found.Version));
     }
     catch (ArgumentException wrong)
     {
@@ -80,3 +73,5 @@ app.MapGet("/model", (CurrentModel model) => new
     });
 app.MapHealthChecks("/health");
 await app.RunAsync();
+
+internal sealed record Answer(string? State, double Confidence, string? Version);
