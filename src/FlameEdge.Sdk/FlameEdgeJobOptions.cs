@@ -111,7 +111,8 @@ public sealed class FlameEdgeJobOptions : IKindOwner
         }
 
         var problems = new SpecProblems();
-        var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!; // A file has a folder.
+        var full = Path.GetFullPath(path);
+        var folder = Directory.Exists(full) ? full : Path.GetDirectoryName(full)!; // A file has a folder.
         return PlanOf(
             JobReader.Read(filled, folder, [], parts.Roles.Names, Kinds, problems, roles)
                 ?? throw new TopologyException(string.Join('\n', problems.All))

@@ -35,7 +35,7 @@ public sealed record Prediction(
     /// <summary>The names of the classes in <see cref="Probabilities"/>; empty from models of measured values.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
-    /// <summary>The version of a job that has predicted, such as <c>presses@3fa1c0de</c>. Null for a model from a file or a local run.</summary>
+    /// <summary>The version of a job that has predicted, such as <c>presses@3fa1c0de</c>. Null unless it is from a fleet.</summary>
     public string? Version { get; init; }
 
     /// <summary>The prediction for a row of a file.</summary>

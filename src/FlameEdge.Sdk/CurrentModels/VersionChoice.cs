@@ -40,14 +40,11 @@ internal sealed record VersionChoice(string? Name, string WhyNone, IReadOnlyList
         string[] takenBack = [.. versions.Where(static one => one.State is VersionState.Withdrawn or VersionState.Refused).Select(NameOf)];
         var current = versions.Where(IsCurrent).ToList();
         var groups = string.Join(", ", current.Select(static version => version.Group).OfType<string>());
+        var newest = versions is [var first, ..] ? first.State : VersionState.Unfinished;
         return current.FindAll(version => group is null || version.Group == group) switch
         {
             [var only] => new(only.Name, string.Empty, takenBack),
-            [] when current.Count == 0 => new(
-                null,
-                $"the job has no current version; its newest is {Lower(versions is [var newest, ..] ? newest.State : VersionState.Unfinished)}",
-                takenBack
-            ),
+            [] when current.Count == 0 => new(null, $"the job has no current version; its newest is {Lower(newest)}", takenBack),
             [] when groups.Length == 0 => new(null, $"the job has no groups; remove CurrentModelOptions.Group '{group}'", takenBack),
             _ => new(null, $"the job has a model for each of the groups {groups}; set CurrentModelOptions.Group to one of them", takenBack),
         };
@@ -60,7 +57,8 @@ internal sealed record VersionChoice(string? Name, string WhyNone, IReadOnlyList
     private static string NameOf(JobVersion version) => version.Name;
 
     private static string NotCompleted(JobStatus status) =>
-        $"no run has completed, and the job is {Lower(status.State)}{(status.Reason is { } reason ? $": {reason.TrimEnd('.')}" : string.Empty)}";
+        $"no run has completed, and the job is {Lower(status.State)}"
+        + (status.Reason is { } reason ? $": {reason.TrimEnd('.')}" : string.Empty);
 
     private static string Lower(Enum state) => state.ToString().ToLowerInvariant();
 }

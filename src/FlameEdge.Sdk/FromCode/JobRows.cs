@@ -12,7 +12,7 @@ namespace FlameEdge.FromCode;
 /// <summary>Gives a job in this process the program's datasets, as a fleet gives it those that agents have on board.</summary>
 internal static class JobRows
 {
-    /// <summary>The job's text with each <c>onBoard</c> entry replaced by the datasets that match it; null if it has no such entry.</summary>
+    /// <summary>The job's text with each <c>onBoard</c> entry replaced by the datasets that match it; null without one.</summary>
     /// <exception cref="TopologyException">An entry matches no dataset.</exception>
     public static SpecNode? Fill(SpecNode root, NamedDatasets own)
     {

@@ -36,7 +36,7 @@ internal static class RecordRows
             _ => new RecordRow<T>(row),
         };
 
-    /// <summary>True if the members of a type are its columns. False for a dictionary and others that name their values themselves.</summary>
+    /// <summary>True if the members of a type are its columns. False for a type that names its values, as a dictionary does.</summary>
     public static bool IsRecord<T>() =>
         !typeof(T).IsAssignableTo(typeof(IEnumerable)) && !typeof(T).IsAssignableTo(typeof(IDataRecord)) && typeof(T) != typeof(JsonNode);
 

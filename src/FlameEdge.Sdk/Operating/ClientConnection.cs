@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Operating;
 
 /// <summary>The one connection of a client, made when it is first needed. Thread-safe.</summary>
-/// <param name="read">Gives the options. It is asked for each attempt, because a host's own broker has an address only after its start.</param>
+/// <param name="read">Gives the options for each attempt. A host's own broker has an address only after its start.</param>
 internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read, ILoggerFactory? loggers, TimeProvider time)
     : IAsyncDisposable
 {

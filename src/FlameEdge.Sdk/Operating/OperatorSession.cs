@@ -220,7 +220,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; "
                 + (
                     session.IsConnected
-                        ? $"is it running on this broker, with the same {Names.Prefix}{furtherCheck}? ({Names.Controller} names another one)"
+                        ? $"is it running on this broker, with the same {Names.Prefix}{furtherCheck}? "
+                            + $"({Names.Controller} names another one)"
                         : "the connection to the broker is lost, so check that the broker runs"
                 )
         )

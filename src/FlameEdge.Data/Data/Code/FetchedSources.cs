@@ -6,7 +6,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Data.Code;
 
-/// <summary>The rows that a program's code has given for one run. Each source is read once, so all steps of the run see the same rows.</summary>
+/// <summary>The rows that a program's code has given for one run. Each source is read once, so all steps see the same rows.</summary>
 /// <remarks>Thread-safe. One source is read at a time, because several may use the same connection to a database.</remarks>
 /// <param name="folder">The folder for copies of the rows; null for the system's temporary folder.</param>
 internal sealed class FetchedSources(string? folder, TimeProvider time) : IDisposable

@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Reads the datasets of a program's code for one run of a worker. The agent's own loader would keep them for later runs.</summary>
+/// <summary>Reads the datasets of a program's code for one run of a worker. The agent's loader would keep them for later runs.</summary>
 internal sealed class CodeDatasets : IDisposable
 {
     private readonly FetchedSources _fetched;
