@@ -108,7 +108,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     public IAsyncEnumerable<JobStatus> WatchJobAsync(string job, CancellationToken cancellationToken = default)
     {
         var id = IdOf(job);
-        return StreamAsync((session, token) => JobStates.WatchAsync(session, id, _connection.IsPatient, token), cancellationToken);
+        return StreamAsync(
+            (session, token) => JobStates.WatchAsync(session, id, _connection.IsPatient ? _connection.NoteAbsence : null, token),
+            cancellationToken
+        );
     }
 
     /// <summary>Fetches a job's current version, or the last checkpoint of a later, unfinished run. Of several groups, the first.</summary>

@@ -90,6 +90,9 @@ internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read
         }
     }
 
+    /// <summary>Logs that a stream waits for a controller.</summary>
+    public void NoteAbsence(AgentId controller) => LogNoController(controller.Value);
+
     /// <summary>The controller that the options name, or else the active one.</summary>
     public async Task<AgentId> ControllerAsync(MqttSession session, CancellationToken cancellationToken)
     {
@@ -152,6 +155,9 @@ internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Why}; the client keeps trying.")]
     private partial void LogWaiting(string why);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The controller '{Controller}' does not answer; the client waits for it.")]
+    private partial void LogNoController(string controller);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The client has reached the broker.")]
     private partial void LogConnected();

@@ -18,21 +18,26 @@ internal static class JobStates
         !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
 
     /// <summary>Streams the job's status, then each change until the job is over or deleted.</summary>
-    /// <param name="waits">True to wait for a controller that has not started yet.</param>
+    /// <param name="waiting">Called once if the controller does not answer, which is then waited for. Null not to wait.</param>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
     public static async IAsyncEnumerable<JobStatus> WatchAsync(
         OperatorSession session,
         JobId job,
-        bool waits,
+        Action<AgentId>? waiting,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         // Only a controller that runs can tell that there is no such job.
-        for (var isSure = !waits; await session.StatusAsync(job, cancellationToken).ConfigureAwait(false) is null; )
+        for (var isSure = waiting is null; await session.StatusAsync(job, cancellationToken).ConfigureAwait(false) is null; )
         {
             isSure = isSure
                 ? throw await UnknownAsync(session, job.Value, cancellationToken).ConfigureAwait(false)
                 : session.Session.IsConnected && await session.IsControllerAnsweringAsync(cancellationToken).ConfigureAwait(false);
+            if (!isSure)
+            {
+                waiting?.Invoke(session.Controller);
+                waiting = null;
+            }
         }
 
         await foreach (var notice in session.WatchJobAsync(job, [], cancellationToken).ConfigureAwait(false))

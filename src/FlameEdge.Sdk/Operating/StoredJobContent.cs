@@ -11,9 +11,24 @@ using FlameEdge.Topology;
 namespace FlameEdge.Operating;
 
 /// <summary>The content that a controller has stored for a job, while a tool is on the job's channel.</summary>
-internal sealed class StoredJobContent(AgentId controller, JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
+/// <param name="fetch">Fetches content by its hash, within a timeout that begins again while many bytes arrive.</param>
+/// <param name="timeout">The usual timeout.</param>
+internal sealed class StoredJobContent(
+    AgentId controller,
+    JobSummary summary,
+    Func<string, TimeSpan, Task<ReadOnlyMemory<byte>>> fetch,
+    TimeSpan timeout
+)
 {
+    // This lets a model of any size cross a line of a little over 2 kB/s.
+    private static readonly TimeSpan s_timeoutOfSlowLine = TimeSpan.FromMinutes(2);
+
+    private bool _hasAnswered;
+
     public JobSummary Summary => summary;
+
+    /// <summary>True to wait longer once the controller has sent something. It suits work for which no person waits.</summary>
+    public bool AllowsSlowLine { get; set; }
 
     /// <summary>Joins the job's channel for the time of <paramref name="use"/>.</summary>
     /// <exception cref="DatasetException">The controller has stored nothing of the job.</exception>
@@ -43,19 +58,28 @@ internal sealed class StoredJobContent(AgentId controller, JobSummary summary, F
         await using var exchange = new ContentExchange(channel, TimeProvider.System, static (_, _) => new((ReadOnlyMemory<byte>?)null));
         await exchange.JoinAsync(cancellationToken);
         return await use(
-            new(session.Controller, summary, async hash =>
-                await exchange.FetchAsync(ContentEndpoint.Controller, hash, timeout, cancellationToken)
+            new(
+                session.Controller,
+                summary,
+                async (hash, bound) => await exchange.FetchAsync(ContentEndpoint.Controller, hash, bound, cancellationToken),
+                timeout
             )
         );
     }
 
-    public Task<ReadOnlyMemory<byte>> FetchAsync(string hash) => fetch(hash);
+    public async Task<ReadOnlyMemory<byte>> FetchAsync(string hash)
+    {
+        var isSlow = AllowsSlowLine && _hasAnswered && timeout < s_timeoutOfSlowLine;
+        var content = await fetch(hash, isSlow ? s_timeoutOfSlowLine : timeout);
+        _hasAnswered = true;
+        return content;
+    }
 
     public async Task<JobDocument?> DocumentAsync(string? hash) =>
-        hash is null ? null : FleetJson.Read((await fetch(hash)).Span, FleetJson.Default.JobDocument);
+        hash is null ? null : FleetJson.Read((await FetchAsync(hash)).Span, FleetJson.Default.JobDocument);
 
     /// <exception cref="DatasetException">The hash is null.</exception>
-    public Task<ReadOnlyMemory<byte>> SnapshotAsync(string? hash) => fetch(hash ?? throw NoCheckpoint(controller, summary.Job));
+    public Task<ReadOnlyMemory<byte>> SnapshotAsync(string? hash) => FetchAsync(hash ?? throw NoCheckpoint(controller, summary.Job));
 
     /// <summary>The job's results. A summary without a list describes one result without versions.</summary>
     public async Task<IReadOnlyList<ListedResult>> ResultsAsync()
@@ -74,7 +98,8 @@ internal sealed class StoredJobContent(AgentId controller, JobSummary summary, F
         }
 
         // The name of a result becomes that of a folder.
-        return FleetJson.Read((await fetch(hash)).Span, VersionJson.Default.JobVersionList) is { } list && list.Results.All(HasPlainName)
+        return
+            FleetJson.Read((await FetchAsync(hash)).Span, VersionJson.Default.JobVersionList) is { } list && list.Results.All(HasPlainName)
             ? list.Results
             : throw new PayloadException(
                 $"controller '{controller}' has sent an unreadable list of versions of '{summary.Job}'; upgrade this program"

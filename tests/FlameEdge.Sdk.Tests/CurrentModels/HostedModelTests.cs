@@ -1,7 +1,9 @@
 using FlameEdge.Control.Jobs;
+using FlameEdge.Mqtt;
 using FlameEdge.Sdk.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Testing.Lines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -65,6 +67,38 @@ public sealed class HostedModelTests : IDisposable
 
         Assert.Equal((first, "first"), Answer(restarted.Program.Services.GetRequiredService<CurrentModel>()));
         Assert.Equal(HealthStatus.Healthy, (await ReadyAsync(restarted)).Status);
+    }
+
+    [Fact]
+    public async Task A_version_that_needs_longer_than_the_clients_timeout_on_a_slow_line_arrives()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new() { Port = _port });
+        await using var line = new LineProxy(() => _port);
+        await using var fleet = new FleetHost(
+            static flame => flame.AddController().AddAgent().AddRows("log", "state", static (_, _) => TwoPredictors.RowsOf("first")),
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{line.Port}"),
+            ("FlameEdge:Agent:name", "gateway"),
+            ("FlameEdge:Controller:State", _state["controller"])
+        );
+        await fleet.Program.StartAsync(Token);
+        await using var client = PatientClient.At($"mqtt://127.0.0.1:{_port}");
+        await client.SubmitTextAsync(Job.Replace("softmax", "mlp, hidden: [140, 140]", StringComparison.Ordinal), cancellationToken: Token);
+        Assert.Equal(JobPhase.Completed, (await client.WatchJobAsync("presses", Token).LastAsync(Token)).State);
+
+        // The model has 80 kB.
+        line.BytesPerSecond = 12_000;
+        line.End();
+        await using var service = new FleetHost(
+            static flame => flame.AddModel("presses"),
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{_port}"),
+            ("FlameEdge:Client:Timeout", "00:00:04"),
+            ("FlameEdge:Models:State", _state["models"])
+        );
+        await service.Program.StartAsync(Token);
+
+        var model = service.Program.Services.GetRequiredService<CurrentModel>();
+        await Eventually.HoldsAsync(() => model.Version is not null, service.Log.ToString);
+        Assert.Equal(Assert.Single(await client.ListVersionsAsync("presses", Token)).Name, model.Version);
     }
 
     [Fact]

@@ -57,12 +57,9 @@ public sealed class HostedClientTests : IDisposable
         await using var broker = await EmbeddedBroker.StartAsync(new() { Port = _port });
         await using var host = await StartAsync(Eventually.Limit);
         var client = host.Program.Services.GetRequiredService<FlameEdgeClient>();
-        await using var visitor = PatientClient.At($"mqtt://127.0.0.1:{_port}");
         var watching = client.WatchJobAsync("presses", Token).CountAsync(Token).AsTask();
 
-        // A client without a host asks later, and does not wait.
-        await Assert.ThrowsAsync<TopologyException>(async () => await visitor.WatchJobAsync("presses", Token).CountAsync(Token));
-        await Assert.ThrowsAsync<TopologyException>(async () => await visitor.WatchJobAsync("presses", Token).CountAsync(Token));
+        await host.LoggedAsync("The controller 'controller' does not answer; the client waits for it.");
         Assert.False(watching.IsCompleted);
         await using var fleet = new FleetHost(
             static flame => flame.AddController(),
