@@ -73,5 +73,3 @@ app.MapGet("/model", (CurrentModel model) => new
     });
 app.MapHealthChecks("/health");
 await app.RunAsync();
-
-internal sealed record Answer(string? State, double Confidence, string? Version);
