@@ -26,11 +26,13 @@ internal static class Divergence
 
     /// <summary>Why the last model of a run is no result; null if it is one. An own loop need not give a loss.</summary>
     public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows) =>
-        HasNoFiniteLoss(last) && (context.Job.Model is not { IsOwn: true } || last.NonFiniteRows > 0) ? Of(context, last, rows) : null;
+        HasNoFiniteLoss(last) && (context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0)
+            ? Of(context, last, rows)
+            : null;
 
     /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
     public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
-        context.Job.Model is not { IsOwn: true } ? Of(last, rows, context.Description, context.Job.Training.LearningRate)
+        context.Job.Model is not { HasOwnLoop: true } ? Of(last, rows, context.Description, context.Job.Training.LearningRate)
         : HasNoFiniteLoss(last) && last.NonFiniteRows > 0
             ? $"the model of round {last.Round} has no finite loss; check the loop's function that evaluates, or lower its learning rate"
         : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)

@@ -34,7 +34,7 @@ internal static class Features
     /// <summary>Opens a model that needs no engine; null for all others.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built for such samples.</exception>
     public static ITrainer? OpenWithoutEngine(ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
-        model.IsOwn ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
+        model.IsOnlyWeights ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
 
     /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);

@@ -38,7 +38,7 @@ internal sealed class StartScoring(RoleContext context)
         CancellationToken cancellationToken
     )
     {
-        Score = continues || context.Job.Model is { Kind: "onnx", NewLastLayer: not true } or { IsOwn: true } ? new() : null;
+        Score = continues || context.Job.Model is { StartsFromFile: true } ? new() : null;
         if (Score is not null && rows is { Count: > 0 })
         {
             trainer.Load(first.Span[..trainer.Layout.Length]);

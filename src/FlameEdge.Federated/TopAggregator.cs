@@ -77,7 +77,7 @@ public abstract class TopAggregator : IRole
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
 
-    private bool HasLoops => _context.Job.Model is { IsOwn: true };
+    private bool HasLoops => _context.Job.Model is { HasOwnLoop: true };
 
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 

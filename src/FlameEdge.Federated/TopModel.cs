@@ -19,7 +19,7 @@ internal static class TopModel
             ?? throw new TopologyException(
                 $"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
             );
-        if (spec.IsOwn)
+        if (spec.IsOnlyWeights)
         {
             return (OwnModel.Open(spec), null);
         }

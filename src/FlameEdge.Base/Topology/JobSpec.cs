@@ -82,7 +82,7 @@ public sealed record JobSpec
                 .Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name)
                 .SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
             .. read.Select(id => Datasets.GetValueOrDefault(id)?.Source?.Own),
-            role.IsDataConsumer && Model is { IsOwn: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
+            role.IsDataConsumer && Model is { HasOwnLoop: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
         ];
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
     }
@@ -94,7 +94,8 @@ public sealed record JobSpec
 
     /// <summary>The engine of a role, among those of a program in their order. ONNX Runtime cannot open a module of TorchSharp.</summary>
     internal string RuntimeOf(RoleName role, IReadOnlyList<string> engines) =>
-        TrainingOf(role).Runtime ?? (Model?.Kind == "torch" && engines[0] == "onnx" && engines.Contains("torch") ? "torch" : engines[0]);
+        TrainingOf(role).Runtime
+        ?? (Model is { NeedsModule: true } && engines[0] == "onnx" && engines.Contains("torch") ? "torch" : engines[0]);
 
     /// <summary>True if the role is a Canoe site with an own network. A stored stream brings its own model.</summary>
     internal bool IsPatchedIn(RoleSpec role) => role.Program == Programs.Site && Model is { IsPatched: true } && Canoe.Stream is null;
@@ -126,9 +127,6 @@ public sealed record ModelSpec
 
     /// <summary>The settings of that loop, as a flat JSON object of at most 4096 bytes; null for none.</summary>
     public string? Settings { get; init; }
-
-    /// <summary>True for a model that the user's own loop trains.</summary>
-    internal bool IsOwn => Kind == OwnKind;
 
     /// <summary>Widths of the hidden layers of an <c>mlp</c>.</summary>
     public IReadOnlyList<int> Hidden { get; init; } = [];
@@ -184,6 +182,30 @@ public sealed record ModelSpec
 
     /// <summary>True for the kinds whose layers a Canoe site does not know. It helps with patches of them.</summary>
     internal bool IsPatched => Kind is "cnn" or "onnx" or "torch";
+
+    /// <summary>True if the user's own loop trains the model, in place of an engine.</summary>
+    internal bool HasOwnLoop => Kind == OwnKind;
+
+    /// <summary>True if the user's code reads the datasets, so the job knows neither their columns nor their classes.</summary>
+    internal bool ReadsOwnRows => HasOwnLoop;
+
+    /// <summary>True if the user's code chooses the rows and the numbers of each score. The aggregator then scores nothing.</summary>
+    internal bool ScoresItself => HasOwnLoop;
+
+    /// <summary>True if the job knows only the tensors of the file in <see cref="Path"/>, and not what they compute.</summary>
+    internal bool IsOnlyWeights => HasOwnLoop;
+
+    /// <summary>True if no program can predict from the job's result alone.</summary>
+    internal bool HasNoPredictor => HasOwnLoop;
+
+    /// <summary>True if the trainers still work after the aggregator's end, because the user's code saves the result.</summary>
+    internal bool NeedsTimeToSave => HasOwnLoop;
+
+    /// <summary>True if all first values come from the file in <see cref="Path"/>, so that their score means something.</summary>
+    internal bool StartsFromFile => HasOwnLoop || (Kind == "onnx" && NewLastLayer is not true);
+
+    /// <summary>True if only a program that adds the <see cref="Module"/> can compute the model.</summary>
+    internal bool NeedsModule => Kind == "torch";
 }
 
 /// <summary>The loss function that training minimizes.</summary>

@@ -57,7 +57,7 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
     {
         try
         {
-            if (job.Model is { IsOwn: true } own)
+            if (job.Model is { IsOnlyWeights: true } own)
             {
                 CheckOwn(own);
                 return null;

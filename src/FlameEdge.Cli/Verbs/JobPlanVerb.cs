@@ -154,7 +154,7 @@ internal static class JobPlanVerb
 
     // For a model that predicts measured values, only the agents with the data know the number of these values.
     private static string Missing(JobSpec job) =>
-        job.Model is { IsOwn: true } ? "; name the first weights as model.path to see them here"
+        job.Model is { IsOnlyWeights: true } ? "; name the first weights as model.path to see them here"
         : job.Model?.Classes is not null ? "; write model.input to see them here"
         : job.Training.PredictsNumbers ? ""
         : "; write model.input and model.classes to see them here";

@@ -93,7 +93,7 @@ internal static class ModelExportVerb
     private static byte[] Exported(JobPlan plan, string? parameters)
     {
         var spec = plan.Job.Model ?? throw new TopologyException($"job '{plan.Job.Name}' names no model: add a section 'model'");
-        if (spec.IsOwn)
+        if (spec.HasNoPredictor)
         {
             throw new TopologyException(OwnModel.NoPredictor);
         }

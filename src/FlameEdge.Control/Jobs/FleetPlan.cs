@@ -87,7 +87,7 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
 
     private static int? LengthOf(ModelSpec? model)
     {
-        using var own = model is { IsOwn: true } && File.Exists(model.Path) ? OwnModel.Open(model) : null;
+        using var own = model is { IsOnlyWeights: true } && File.Exists(model.Path) ? OwnModel.Open(model) : null;
         return model is { Input: { } input, Classes: { } classes } && DeclaredModel.IsDeclared(model)
             ? DeclaredModel.Of(model, input, classes).Layout.Length
             : own?.Layout.Length;

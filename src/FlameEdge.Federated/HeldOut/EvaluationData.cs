@@ -26,7 +26,7 @@ internal static class EvaluationData
     /// <summary>Loads the rows; null if this process has none. The top worker also reports any warning about the scores.</summary>
     public static async Task<Dataset?> LoadAsync(RoleContext context, CancellationToken cancellationToken)
     {
-        if (context.Job.Model is { IsOwn: true })
+        if (context.Job.Model is { ScoresItself: true })
         {
             return null;
         }

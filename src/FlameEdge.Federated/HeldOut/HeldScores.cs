@@ -25,7 +25,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     /// Creates the part for an aggregator whose trainers score the model, with held-out rows or with their own loops; else null.
     /// </summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
-        !IsSecret(context.Job) && (context.Job.Model is { IsOwn: true } || AreHeldElsewhere(context)) ? new(context, channel) : null;
+        !IsSecret(context.Job) && (context.Job.Model is { ScoresItself: true } || AreHeldElsewhere(context)) ? new(context, channel) : null;
 
     /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
@@ -152,7 +152,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     private bool MayHoldRows(WorkerPlan worker) =>
         worker.Dataset is not { } id
-        || context.Job.Model is { IsOwn: true }
+        || context.Job.Model is { ScoresItself: true }
         || context.Job.Datasets.GetValueOrDefault(id) is not { HoldOut: 0 };
 
     private static bool AreHeldElsewhere(RoleContext context) =>

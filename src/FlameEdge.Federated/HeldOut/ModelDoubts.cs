@@ -38,7 +38,7 @@ internal static class ModelDoubts
         }
 
         // An own loop chooses the rows that it scores.
-        var ofPlan = context.Job.Model is { IsOwn: true } ? null : EvaluationData.Doubt(context.Plan);
+        var ofPlan = context.Job.Model is { ScoresItself: true } ? null : EvaluationData.Doubt(context.Plan);
 
         // These doubts are about the learned rows, and a job that only scores has none.
         var ofData = context.Job.Model is { IsOnlyScored: true } ? [] : DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
@@ -57,13 +57,13 @@ internal static class ModelDoubts
     }
 
     private static string WhyNoScore(RoleContext context) =>
-        context.Job.Model is { IsOwn: true } ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
+        context.Job.Model is { ScoresItself: true } ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
         : HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices
         : NoneArrived;
 
     // An early stop that chooses the round before the last also gives equal hashes. An engine always trains the model that it gets.
     private static string[] OfChange(JobSpec job, RoundResult? last) =>
-        job.Model is { IsOwn: true }
+        job.Model is { HasOwnLoop: true }
         && last is { Outcome: RoundOutcome.Completed }
         && last.Model == last.Base
         && last.BestRound != last.Round - 1
@@ -73,7 +73,7 @@ internal static class ModelDoubts
     // Only the loop of a ring's first member scores.
     private static string? OfRings(RoleContext context)
     {
-        if (context.Job.Model is not { IsOwn: true })
+        if (context.Job.Model is not { ScoresItself: true })
         {
             return null;
         }

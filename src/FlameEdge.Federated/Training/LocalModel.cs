@@ -63,7 +63,7 @@ internal sealed class LocalModel : IDisposable
             ?? throw new TopologyException(
                 $"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'"
             );
-        return model.IsOwn
+        return model.HasOwnLoop
             ? await WithLoopAsync(context, model, cancellationToken)
             : new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));
     }

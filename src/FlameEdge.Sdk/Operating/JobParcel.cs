@@ -74,7 +74,7 @@ internal sealed record JobParcel(
         var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
-        Pack(text["model"], "path", reading.Plan?.Job.Model is { IsOwn: true } own ? ReaderOf(own, isWithData) : ModelInOneFile.Of);
+        Pack(text["model"], "path", reading.Plan?.Job.Model is { IsOnlyWeights: true } own ? ReaderOf(own, isWithData) : ModelInOneFile.Of);
         foreach (var dataset in isWithData ? (text["datasets"] as JsonArray)?.OfType<JsonObject>() ?? [] : [])
         {
             Pack(dataset, "path", DataFolder.Everywhere.ReadAllBytes);

@@ -64,12 +64,12 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             );
         }
 
-        if (model.Kind == "torch")
+        if (model.NeedsModule)
         {
             throw new ModelMismatchException($"the module '{model.Module}' exists only in the program that adds it");
         }
 
-        if (model.IsOwn && isOnlyPredictor)
+        if (model.HasNoPredictor && isOnlyPredictor)
         {
             throw new ModelMismatchException(OwnModel.NoPredictor);
         }
@@ -86,7 +86,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
                 ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
-            return model.IsOwn
+            return model.IsOnlyWeights
                 ? OfWeights(job, model with { Path = file }, snapshot)
                 : OfFile(job, model with { Path = file }, snapshot, isOnlyPredictor);
         }

@@ -56,7 +56,7 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
             LogLine(logger, note);
         }
 
-        IReadOnlyList<string> lacks = plan.Job.Model is { IsOwn: true } ? [OwnModel.NoPredictor] : results.Notes;
+        IReadOnlyList<string> lacks = plan.Job.Model is { HasNoPredictor: true } ? [OwnModel.NoPredictor] : results.Notes;
         return new(folder, options.Folder is null, record, lacks.Count > 0 ? string.Join(' ', lacks) : null);
     }
 

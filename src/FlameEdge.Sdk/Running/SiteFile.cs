@@ -50,7 +50,7 @@ internal sealed record SiteFile(string? Name, byte[]? Content, string? Lack)
     }
 
     private static Func<OnnxTrainer>? ReopenOf(JobSpec job, SiteResult result) =>
-        job.Model is { Kind: not "torch" } model && result.Site is Collaborative.Site site
+        job.Model is { NeedsModule: false } model && result.Site is Collaborative.Site site
             ? () => (OnnxTrainer)new OnnxEngine().Open(model, result.SampleShape, site.Ensemble.Model.ClassCount, new())
             : null;
 }

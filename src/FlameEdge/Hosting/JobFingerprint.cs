@@ -72,7 +72,7 @@ public static class JobFingerprint
             add("newLastLayer");
         }
 
-        if (job.Model is { IsOwn: true } own)
+        if (job.Model is { HasOwnLoop: true } own)
         {
             add($"trainer={own.Trainer}|settings={own.Settings}");
         }

@@ -13,7 +13,7 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
 
     /// <summary>The setup's datasets, for its model; null if it has none, or if a user's own loop reads them.</summary>
     public static IDescribedDatasets? Of(JobSetup setup) =>
-        setup is { Datasets: { } datasets, Plan.Job.Model: not { IsOwn: true } }
+        setup is { Datasets: { } datasets, Plan.Job.Model: not { ReadsOwnRows: true } }
             ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model is { TakesPlanes: true })
             : null;
 

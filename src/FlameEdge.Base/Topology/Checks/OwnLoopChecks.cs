@@ -15,7 +15,7 @@ internal static class OwnLoopChecks
 
     public static void Check(GraphIndex graph)
     {
-        if (graph.Job is not { Model.IsOwn: true, Root: SpecMapping root })
+        if (graph.Job is not { Model.HasOwnLoop: true, Root: SpecMapping root })
         {
             return;
         }

@@ -17,7 +17,7 @@ internal static class OwnModelReader
     /// <summary>Adds the trainer and its settings to a model, or reports them if the model has another kind.</summary>
     public static ModelSpec AddTo(ModelSpec model, Fields fields)
     {
-        if (!model.IsOwn)
+        if (!model.HasOwnLoop)
         {
             foreach (var value in fields.Values.Where(static value => value.Key is "trainer" or "settings"))
             {

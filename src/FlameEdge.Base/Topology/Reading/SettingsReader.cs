@@ -94,7 +94,7 @@ internal static class SettingsReader
         var basis = model switch
         {
             { IsTrees: true } => new RoundSpec { Count = TreeSettings.RoundsOf(model) },
-            { IsOwn: true } => new RoundSpec { Deadline = s_deadlineOfLoops },
+            { HasOwnLoop: true } => new RoundSpec { Deadline = s_deadlineOfLoops },
             _ => new RoundSpec(),
         };
         if (node is null)

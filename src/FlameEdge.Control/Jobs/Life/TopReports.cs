@@ -72,7 +72,7 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
                 .ToList();
         }
 
-        if (report.EvaluationRows > 0 && places.Reading.Job?.Model is { IsOwn: true })
+        if (report.EvaluationRows > 0 && places.Reading.Job?.Model is { ScoresItself: true })
         {
             record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
             record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;

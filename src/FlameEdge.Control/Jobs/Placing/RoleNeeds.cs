@@ -17,7 +17,7 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
 
     /// <summary>True if the workers open a module of TorchSharp, and the job names no engine for it.</summary>
     public bool OpensModule =>
-        job.Model?.Kind == "torch" && Training.Runtime is null && (Role.IsDataConsumer || Placement.IsTop(job, Role.Name));
+        job.Model is { NeedsModule: true } && Training.Runtime is null && (Role.IsDataConsumer || Placement.IsTop(job, Role.Name));
 
     /// <summary>The memory that the model takes at least, in bytes.</summary>
     public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role, file.Bytes);
@@ -55,7 +55,7 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return DescribedFile.Support;
         }
 
-        if (job.Model is { IsOwn: true })
+        if (job.Model is { HasOwnLoop: true })
         {
             yield return OwnModel.Support;
         }

@@ -39,7 +39,7 @@ internal static class SubmissionChecks
             return $"the job file has the name '{job.Name}', but was submitted as '{submission.Job}'; use the same name";
         }
 
-        if (job.Model is { IsOwn: true, Path: null })
+        if (job.Model is { IsOnlyWeights: true, Path: null })
         {
             return OwnModel.MissingPath().Message;
         }
