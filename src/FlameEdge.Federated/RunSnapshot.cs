@@ -6,6 +6,7 @@ using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -144,6 +145,15 @@ public static class RunSnapshot
             FederatedJson.Default.Checkpoint
         );
         return (checkpoint.Run, checkpoint.Round);
+    }
+
+    /// <summary>The tensors of the user's module; null for other models, and if an agent before 0.5.0 has taken the snapshot.</summary>
+    /// <exception cref="PayloadException">The content is not a snapshot.</exception>
+    internal static ModuleTensors? ModuleOf(ReadOnlyMemory<byte> content)
+    {
+        var (head, model, _) = Split(content, "the tool");
+        var json = JsonSerializer.SerializeToUtf8Bytes(head.Checkpoint, FederatedJson.Default.JsonElement);
+        return FederatedJson.Read(json, FederatedJson.Default.Checkpoint).Module?.Checked(maxValues: model.Length / sizeof(float));
     }
 
     // The server state of a model without an engine depends on the number of features, which the model's layout does not show.

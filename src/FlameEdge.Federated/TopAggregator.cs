@@ -8,6 +8,7 @@ using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Privacy;
 using FlameEdge.Federated.Stopping;
 using FlameEdge.Models;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -41,6 +42,7 @@ public abstract class TopAggregator : IRole
     private ServerStep? _step;
     private EarlyStop? _stop;
     private ITrainer? _trainer;
+    private ModuleTensors? _module;
     private Dataset? _evaluation;
     private ParameterSet? _model;
     private ParameterSet? _former;
@@ -185,6 +187,7 @@ public abstract class TopAggregator : IRole
         }
 
         (_trainer, _evaluation) = await TopModel.OpenAsync(_context, cancellationToken);
+        _module = ModuleTensors.ForCheckpoint(_context.Job.Model, _trainer);
         _channel = _context.ChannelOf(FunctionTags.Distribute);
         _scores = HeldScores.For(_context, _channel);
         _inbox = new ChannelInbox(_channel, _context.Time, _scores);
@@ -469,6 +472,7 @@ public abstract class TopAggregator : IRole
             Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null,
             Failures = _failures,
             Start = _start.Score,
+            Module = _module,
             Stop = _stop!.Stored(blob),
         };
         await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
@@ -527,7 +531,7 @@ public abstract class TopAggregator : IRole
         var state = hasFailed ? "failed" : "completed";
         var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
         var all = await _rounds.AllAsync(cancellationToken);
-        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_trainer, end))
+        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_context.Job, _trainer, end))
         {
             Description = _context.Description,
             Data = _context.Data,

@@ -3,8 +3,10 @@ using FlameEdge.Federated.Agreement;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Tasklets;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
@@ -53,7 +55,7 @@ internal static class TopModel
     }
 
     /// <summary>Gives a run's result to its model, and returns what writes that as a file; null if nothing does.</summary>
-    public static IModelExporter? ExporterOf(ITrainer trainer, ParameterSet result)
+    public static IModelExporter? ExporterOf(JobSpec job, ITrainer trainer, ParameterSet result)
     {
         if (trainer is OwnModel own)
         {
@@ -62,6 +64,6 @@ internal static class TopModel
         }
 
         trainer.Load(result.Values);
-        return trainer as IModelExporter;
+        return ModuleModel.ExporterOf(job.Model, trainer, result);
     }
 }

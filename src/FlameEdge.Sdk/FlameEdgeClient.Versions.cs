@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.CurrentModels;
+using FlameEdge.Models;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 
@@ -17,6 +18,8 @@ public sealed partial class FlameEdgeClient
     private sealed class JobVersions(FlameEdgeClient client, JobId job) : IJobVersions
     {
         public bool IsConnected => client.IsConnected;
+
+        public IReadOnlyList<IEngine> Engines => [.. client.Options.Engines];
 
         public IAsyncEnumerable<JobStatus?> WatchAsync(CancellationToken cancellationToken) =>
             client.StreamAsync(WatchAsync, cancellationToken);

@@ -120,16 +120,17 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <returns>The model, which the caller must dispose.</returns>
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
     /// <exception cref="ModelMismatchException">
-    /// The job's workers did not agree on a data description, so the model has no named columns.
+    /// The job's workers did not agree on a data description, so the model has no named columns. Or the model is a Torch module, and
+    /// <see cref="FlameEdgeClientOptions.Engines"/> has no engine with it.
     /// </exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default)
     {
         var (content, version) = await ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false);
-        return FlameEdgeModel.Of(content.ToArray(), $"the model of '{job}'", version);
+        return FlameEdgeModel.Of(content.ToArray(), $"the model of '{job}'", version, [.. Options.Engines]);
     }
 
-    /// <summary>Writes the weights of a job with <c>kind: own</c> as a safetensors file.</summary>
+    /// <summary>Writes the weights of a job with <c>kind: own</c> or <c>torch</c> as a safetensors file.</summary>
     /// <param name="job">Name of the job or of a version, as for <see cref="FetchModelAsync"/>.</param>
     /// <param name="path">The file to write or replace.</param>
     /// <param name="cancellationToken">Cancels the request.</param>

@@ -1,3 +1,4 @@
+using FlameEdge.Models;
 using FlameEdge.Mqtt;
 
 namespace FlameEdge;
@@ -5,6 +6,8 @@ namespace FlameEdge;
 /// <summary>How a <see cref="FlameEdgeClient"/> connects.</summary>
 public sealed class FlameEdgeClientOptions
 {
+    private List<IEngine> _engines = [];
+
     /// <summary>The broker and the login.</summary>
     public MqttOptions Mqtt { get; set; } = new();
 
@@ -23,6 +26,10 @@ public sealed class FlameEdgeClientOptions
     /// <summary>The timeout for connecting to the broker and for each answer.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>A <c>TorchEngine</c> with your modules, so that fetched models of <c>kind: torch</c> can predict.</summary>
+    /// <remarks>The client of a host also has the engines of <see cref="FlameEdgeBuilder.AddEngine"/>.</remarks>
+    public IList<IEngine> Engines => _engines;
+
     /// <summary>The value of <see cref="Controller"/> if it was set.</summary>
     internal string? NamedController { get; private set; }
 
@@ -34,5 +41,6 @@ public sealed class FlameEdgeClientOptions
             Name = Name,
             NamedController = NamedController,
             Timeout = Timeout,
+            _engines = [.. _engines],
         };
 }

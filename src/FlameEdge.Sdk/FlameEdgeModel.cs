@@ -3,6 +3,7 @@ using FlameEdge.Data;
 using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Models;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
@@ -10,7 +11,8 @@ using FlameEdge.State;
 namespace FlameEdge;
 
 /// <summary>
-/// A learned model, loaded from the <c>predictor.onnx</c> of a run. It takes rows as they were measured and is thread-safe.
+/// A learned model, loaded from the <c>predictor.onnx</c> of a run, or from the <c>model.safetensors</c> of a Torch module. It takes rows
+/// as they were measured and is thread-safe.
 /// </summary>
 public sealed partial class FlameEdgeModel : IDisposable
 {
@@ -62,15 +64,34 @@ public sealed partial class FlameEdgeModel : IDisposable
         return new(Predictor.Open(path), version: null);
     }
 
+    /// <summary>Opens the <c>model.safetensors</c> of a job with <c>kind: torch</c>, or a <c>predictor.onnx</c>.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="engine">A <c>TorchEngine</c> that has the job's module under the same name.</param>
+    /// <exception cref="ModelMismatchException">There is no such file or module, or the module does not fit the file.</exception>
+    /// <exception cref="UserCodeException">The module's own code has failed.</exception>
+    public static FlameEdgeModel Open(string path, IEngine engine)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        ArgumentNullException.ThrowIfNull(engine);
+        return Open(path, [engine]);
+    }
+
+    /// <summary>Opens a file with a program's engines.</summary>
+    internal static FlameEdgeModel Open(string path, IReadOnlyList<IEngine> engines) =>
+        new(Predictor.Open(PredictorFile.Read(path), Path.GetFileName(path), engines), version: null);
+
     /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
-    internal static FlameEdgeModel Of(byte[] content, string name) => Of(content, name, version: null);
+    internal static FlameEdgeModel Of(byte[] content, string name) => Of(content, name, version: null, []);
 
     /// <summary>Opens a version of a job from its bytes. <paramref name="name"/> names the model in errors.</summary>
-    internal static FlameEdgeModel Of(byte[] content, string name, string? version) => new(Predictor.Open(content, name), version);
+    internal static FlameEdgeModel Of(byte[] content, string name, string? version, IReadOnlyList<IEngine> engines) =>
+        new(Predictor.Open(PredictorFile.Parse(content, name), name, engines), version);
 
     /// <summary>
-    /// Writes the model to a file, which <see cref="Open"/> and any program with ONNX Runtime can read. An existing file is replaced.
+    /// Writes the model to a file, which <see cref="Open(string)"/> and any program with ONNX Runtime can read. An existing file is
+    /// replaced.
     /// </summary>
+    /// <remarks>The file of a Torch module is a safetensors file, for <see cref="Open(string, IEngine)"/>.</remarks>
     /// <exception cref="StateException">The file cannot be written.</exception>
     /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public void Save(string path)
@@ -155,7 +176,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         using var call = _calls.Enter();
 
         // Uses a separate predictor, so that this file's mean and deviation do not affect other calls.
-        using var own = IsStandardizedLocally ? Predictor.Open(_predictor.Content.ToArray(), "the model") : null;
+        using var own = IsStandardizedLocally ? _predictor.OpenAgain() : null;
         var predictor = own ?? _predictor;
         var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path), cancellationToken), cancellationToken);
         var prediction = await reading.ConfigureAwait(false);

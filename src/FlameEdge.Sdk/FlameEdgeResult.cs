@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
 using FlameEdge.Rounds;
 
 namespace FlameEdge;
@@ -10,20 +11,31 @@ public sealed class FlameEdgeResult : IDisposable
     private readonly bool _isTemporary;
     private readonly JobResult? _record;
     private readonly string? _note;
+    private readonly IReadOnlyList<IEngine> _engines;
+    private readonly string _modelFile;
     private FlameEdgeModel? _model;
     private bool _isDisposed;
 
-    internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note)
+    internal FlameEdgeResult(
+        string folder,
+        bool isTemporary,
+        JobResult? record,
+        string? note,
+        string modelFile,
+        IReadOnlyList<IEngine> engines
+    )
     {
         Folder = folder;
         _isTemporary = isTemporary;
         _record = record;
         _note = note;
+        _modelFile = modelFile;
+        _engines = engines;
     }
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
     /// <remarks>Each site of a Canoe job has its own <c>SITE/predictor.onnx</c>. Open it with <see cref="FlameEdgeModel"/>.
-    /// A job with an own loop has <c>model.safetensors</c>.</remarks>
+    /// A job with an own loop or a Torch module has <c>model.safetensors</c>.</remarks>
     public string Folder { get; }
 
     /// <summary>All rounds with their scores, and the outcome of each worker.</summary>
@@ -62,7 +74,7 @@ public sealed class FlameEdgeResult : IDisposable
             lock (_gate)
             {
                 ObjectDisposedException.ThrowIf(_isDisposed, this);
-                return _model ??= Open(Path.Combine(Folder, Record.Server ?? string.Empty, "predictor.onnx"));
+                return _model ??= Open(Path.Combine(Folder, Record.Server ?? string.Empty, _modelFile));
             }
         }
     }
@@ -82,5 +94,5 @@ public sealed class FlameEdgeResult : IDisposable
     }
 
     private FlameEdgeModel Open(string path) =>
-        File.Exists(path) || _note is null ? FlameEdgeModel.Open(path) : throw new ModelMismatchException(_note);
+        File.Exists(path) || _note is null ? FlameEdgeModel.Open(path, _engines) : throw new ModelMismatchException(_note);
 }

@@ -5,13 +5,14 @@ using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Torch.Modules;
 using FlameEdge.Torch.Native;
+using FlameEdge.Torch.Predicting;
 using static TorchSharp.torch;
 
 namespace FlameEdge.Torch;
 
 /// <summary>Trains and scores models with TorchSharp on the CPU: the built-in kinds, and modules of your own.</summary>
 /// <remarks>Thread-safe once all modules are added; the trainers it opens are not.</remarks>
-public sealed class TorchEngine : IEngine
+public sealed partial class TorchEngine : IEngine
 {
     private readonly Dictionary<string, ModuleFactory> _modules = new(StringComparer.Ordinal);
 
@@ -50,7 +51,7 @@ public sealed class TorchEngine : IEngine
         model.Kind switch
         {
             _ when DeclaredModel.IsDeclared(model) => DeclaredNetwork.Of(DeclaredModel.Of(model, sampleShape, classCount)),
-            "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount, maySpare),
+            "torch" => ModuleNetwork.Of(model, StartFile.Loading(model, FactoryOf(model.Module)), sampleShape, classCount, maySpare),
             "onnx" => throw new ModelMismatchException(
                 "a model of kind 'onnx' is a file for the onnx runtime: set runtime: onnx, "
                     + "or declare the model as softmax, mlp, lenet, cnn or torch"

@@ -140,7 +140,7 @@ public sealed record ModelSpec
     /// <summary>Number of classes; null to take it from the evaluation data.</summary>
     public int? Classes { get; init; }
 
-    /// <summary>The file of kind <c>onnx</c>, or the first weights of kind <c>own</c>, resolved against the job file's folder.</summary>
+    /// <summary>The file of kind <c>onnx</c>, or the first weights of <c>own</c> or <c>torch</c>, from the job file's folder.</summary>
     public string? Path { get; init; }
 
     /// <summary>Controls access to the model file.</summary>
@@ -166,6 +166,7 @@ public sealed record ModelSpec
     public bool? TrainingMode { get; init; }
 
     /// <summary>True to replace the last linear layer of an ONNX file with one that fits the labels, or to add such a layer.</summary>
+    /// <remarks>For kind <c>torch</c>: the tensors that depend on the number of classes are not taken from <see cref="Path"/>.</remarks>
     public bool? NewLastLayer { get; init; }
 
     /// <summary>True in a job with <c>rounds.count: 0</c>, which scores its file and learns nothing.</summary>
@@ -202,7 +203,7 @@ public sealed record ModelSpec
     internal bool NeedsTimeToSave => HasOwnLoop;
 
     /// <summary>True if all first values come from the file in <see cref="Path"/>, so that their score means something.</summary>
-    internal bool StartsFromFile => HasOwnLoop || (Kind == "onnx" && NewLastLayer is not true);
+    internal bool StartsFromFile => HasOwnLoop || (Path is not null && NewLastLayer is not true);
 
     /// <summary>True if only a program that adds the <see cref="Module"/> can compute the model.</summary>
     internal bool NeedsModule => Kind == "torch";

@@ -1,5 +1,6 @@
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
@@ -10,9 +11,9 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
 {
     // A Canoe job names its classes itself, and each site has its own scale.
     private readonly Lazy<DescribedFile?> _file = new(() =>
-        job.Model is { } model && !job.Graph.Roles.Any(static role => role.Program == Programs.Site)
-            ? engines.OfType<IModelInputs>().FirstOrDefault()?.DescriptionOf(model)
-            : null
+        job.Model is not { } model || job.Graph.Roles.Any(static role => role.Program == Programs.Site) ? null
+        : model.NeedsModule ? ModuleFile.DescriptionOf(model)
+        : engines.OfType<IModelInputs>().FirstOrDefault()?.DescriptionOf(model)
     );
 
     /// <summary>True if the job starts from a model file that describes its rows.</summary>

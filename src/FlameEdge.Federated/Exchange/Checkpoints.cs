@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Stopping;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -36,6 +37,9 @@ internal sealed record Checkpoint
 
     /// <summary>The score of the learned model that the run started from; null if it started from the seed.</summary>
     public StartScore? Start { get; init; }
+
+    /// <summary>The tensors of a user's module, so that a controller can write its file; null for other models.</summary>
+    public ModuleTensors? Module { get; init; }
 
     /// <summary>The search for the best round; null if the run began without <c>rounds.earlyStop</c>.</summary>
     public StopState? Stop { get; init; }

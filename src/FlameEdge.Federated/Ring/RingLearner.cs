@@ -6,6 +6,7 @@ using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -29,6 +30,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     private readonly Dataset? _evaluation;
     private readonly ServerStep _step;
     private readonly StartScoring _start;
+    private readonly ModuleTensors? _module;
     private ParameterSet _model;
     private List<RoundResult> _rounds = [];
     private string _run = string.Empty;
@@ -44,6 +46,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         _checkpoints = new Checkpoints(context.State, context.Worker.Id);
         _step = new ServerStep(context.Job, training.Layout);
         _model = new ParameterSet(training.Layout);
+        _module = ModuleTensors.ForCheckpoint(context.Job.Model, Trainer);
         Trainer.Initialize(context.Job.Seed);
         Trainer.Save(_model.Values);
         Standing = new(_run, 0, _step.Keep(_model).ContentHash());
@@ -202,7 +205,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     public EndHead ReportEnd(string? reason)
     {
         var state = reason is null ? "completed" : "failed";
-        var exporter = TopModel.ExporterOf(Trainer, _model);
+        var exporter = TopModel.ExporterOf(_context.Job, Trainer, _model);
         if (_rounds is [.., { EvaluationRows: not null } last])
         {
             _rounds[^1] = SiteScores.AddTo(last, Trainer, _evaluation, CancellationToken.None);
@@ -290,6 +293,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
             Round = _rounds.Count,
             Blob = blob,
             Samples = [],
+            Module = _module,
         };
         await _checkpoints.SaveAsync(checkpoint, _rounds.Count > 0 ? _rounds[^1] : null, also, cancellationToken);
     }

@@ -66,7 +66,8 @@ internal static class MonitorKeys
     }
 
     /// <summary>True if a monitor's model is a file, not that of a job.</summary>
-    public static bool IsFile(string model) => model.EndsWith(".onnx", StringComparison.OrdinalIgnoreCase);
+    public static bool IsFile(string model) =>
+        model.EndsWith(".onnx", StringComparison.OrdinalIgnoreCase) || model.EndsWith(".safetensors", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Reads the rules of a key <c>when</c>; null if it is absent.</summary>
     public static Dictionary<string, JsonElement>? RulesOf(FieldValue? value) =>

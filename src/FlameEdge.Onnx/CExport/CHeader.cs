@@ -53,6 +53,11 @@ internal sealed record CHeader(byte[] Content, long TableBytes, long FlashBytes,
     /// <exception cref="ModelMismatchException">A header cannot hold this model, or the file is damaged.</exception>
     public static CHeader Of(PredictorFile file, string where, string name = DefaultName, bool hasShortLeaves = false)
     {
+        if (file.Module is not null)
+        {
+            throw new ModelMismatchException($"{where} is a Torch module, which has no C header; learn a model of kind: trees or mlp");
+        }
+
         var model = new ExportedModel(file, where);
         if (hasShortLeaves && model.Trees is null)
         {

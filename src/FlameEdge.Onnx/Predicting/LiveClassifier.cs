@@ -1,6 +1,8 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Telemetry.Media;
 
@@ -38,19 +40,32 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 
     /// <summary>Opens a job's predictor, for classes or measured values, or a classifier that the user made elsewhere.</summary>
     /// <inheritdoc cref="OpenClassifier"/>
-    public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
+    public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes) =>
+        OpenWith(content, name, values, classes, []);
+
+    /// <summary>Opens models as <c>Open</c> does, and also the files of modules that one of the engines has.</summary>
+    internal static OpenClassifier OpenerWith(IReadOnlyList<IEngine> engines) =>
+        (content, name, values, classes) => OpenWith(content, name, values, classes, engines);
+
+    private static IWindowClassifier OpenWith(
+        byte[] content,
+        string name,
+        IReadOnlyList<string> values,
+        IReadOnlyList<string> classes,
+        IReadOnlyList<IEngine> engines
+    )
     {
         if (MediaForm.FormatOf(values) is { } format)
         {
-            return MediaClassifier.Open(content, name, format, values, classes);
+            return MediaClassifier.Open(content, name, format, values, classes, engines);
         }
 
-        if (!PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
+        if (!ModuleFile.IsSafetensors(content) && !PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
         {
             return new OwnClassifier(content, name, values, classes);
         }
 
-        var predictor = Predictor.Open(content, name);
+        var predictor = Predictor.Open(PredictorFile.Parse(content, name), name, engines);
         try
         {
             if (predictor.Description.Shape is not null)

@@ -2,6 +2,7 @@ using System.Numerics.Tensors;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry.Media;
 using FlameEdge.Topology;
@@ -39,7 +40,8 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         string name,
         string format,
         IReadOnlyList<string> values,
-        IReadOnlyList<string> classes
+        IReadOnlyList<string> classes,
+        IReadOnlyList<IEngine> engines
     )
     {
         var file = PredictorFile.Parse(content, name);
@@ -57,7 +59,7 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         }
 
         var named = file.Description.PredictsInput ? LiveClassifier.ClassesOf(file.Origin, name, classes) : file.Classes;
-        return new(Predictor.Open(TextureCut.Of(file), name), values, named);
+        return new(Predictor.Open(TextureCut.Of(file), name, engines), values, named);
     }
 
     /// <summary>The class of a stored row. A network of pixels or raw samples has none for it.</summary>

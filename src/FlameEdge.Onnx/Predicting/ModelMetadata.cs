@@ -6,6 +6,7 @@ using System.Text.Json.Serialization;
 using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Topology;
 using Google.Protobuf;
@@ -43,7 +44,7 @@ internal static class ModelMetadata
     public const string NotTested = "flameedge.notTested";
 
     /// <summary>JSON: the job's data description, with all preprocessing.</summary>
-    public const string Data = "flameedge.data";
+    public const string Data = ModuleFile.DataKey;
 
     /// <summary>JSON list: the optional inputs that a caller must pass with measured rows. Runtimes do not list optional inputs.</summary>
     public const string Needs = "flameedge.needs";
@@ -89,12 +90,20 @@ internal static class ModelMetadata
     /// <summary>Writes all FlameEdge properties and keeps the file's other properties.</summary>
     public static void Write(ModelProto model, DataDescription description, ModelOrigin origin, string rows)
     {
-        Set(model, Job, origin.Job);
-        Set(model, Round, origin.Round.ToString(CultureInfo.InvariantCulture));
-        Set(model, Model, origin.Model);
-        Set(model, Rows, rows);
-        Set(
-            model,
+        foreach (var (key, value) in Of(description, origin, rows))
+        {
+            Set(model, key, value);
+        }
+    }
+
+    /// <summary>All FlameEdge properties of a model.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> Of(DataDescription description, ModelOrigin origin, string rows)
+    {
+        yield return new(Job, origin.Job);
+        yield return new(Round, origin.Round.ToString(CultureInfo.InvariantCulture));
+        yield return new(Model, origin.Model);
+        yield return new(Rows, rows);
+        yield return new(
             Features,
             JsonOf(
                 rows == Measured || description.Window is { IsRaw: true }
@@ -104,29 +113,29 @@ internal static class ModelMetadata
         );
         if (rows == Measured)
         {
-            Set(model, Needs, JsonOf(description.Standardize == "local" ? [Preparation.Mean, Preparation.Deviation] : []));
+            yield return new(Needs, JsonOf(description.Standardize == "local" ? [Preparation.Mean, Preparation.Deviation] : []));
         }
 
         if (description.Measured is { } labels)
         {
-            Set(model, Labels, JsonOf([.. labels.Select(static label => label.Column)]));
+            yield return new(Labels, JsonOf([.. labels.Select(static label => label.Column)]));
         }
         else if (!description.PredictsInput)
         {
-            Set(model, Classes, JsonOf(ClassesOf(description)));
+            yield return new(Classes, JsonOf(ClassesOf(description)));
         }
 
         if (origin.Limit is { } limit)
         {
-            Set(model, Limit, limit.ToString("R", CultureInfo.InvariantCulture));
+            yield return new(Limit, limit.ToString("R", CultureInfo.InvariantCulture));
         }
 
         if (origin.NotTested is { } borrowed)
         {
-            Set(model, NotTested, JsonOf(borrowed));
+            yield return new(NotTested, JsonOf(borrowed));
         }
 
-        Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description with { Doubts = null })));
+        yield return new(Data, Encoding.UTF8.GetString(DescriptionText.Write(description with { Doubts = null })));
     }
 
     /// <summary>Parses a list that <see cref="Write"/> wrote.</summary>

@@ -4,14 +4,15 @@ using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Predicting.Modules;
 using FlameEdge.Onnx.Training;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>
-/// Predicts classes or measured values with a <c>predictor.onnx</c>. It takes rows as they were measured. All members except
-/// <see cref="StandardizeBy"/> are thread-safe.
+/// Predicts classes or measured values with a <c>predictor.onnx</c>, or with the <c>model.safetensors</c> of a Torch module. It takes rows
+/// as they were measured. All members except <see cref="StandardizeBy"/> are thread-safe.
 /// </summary>
 public sealed class Predictor : IDisposable
 {
@@ -21,23 +22,40 @@ public sealed class Predictor : IDisposable
     private readonly string _name;
     private readonly string[] _output;
     private readonly CallGuard _calls;
+    private readonly IReadOnlyList<IEngine> _engines;
+
+    // With a module, the session only prepares the rows.
+    private readonly ModuleOutputs? _module;
 
     // It holds at most one for each thread that has predicted at the same time.
     private readonly ConcurrentQueue<OneRowRun> _idle = new();
     private StandardFigures? _figures;
 
-    private Predictor(PredictorFile file, string name)
+    private Predictor(PredictorFile file, string name, IReadOnlyList<IEngine> engines)
     {
-        Content = file.Content;
+        Content = file.Module?.Content ?? file.Content;
         Description = file.Description;
         Classes = file.Classes;
         Origin = file.Origin;
         _name = name;
-        _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        _engines = engines;
+        try
+        {
+            _module = file.Module is { } module ? new(module, Description, engines) : null;
+            _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        }
+        catch
+        {
+            _module?.Dispose();
+            _options.Dispose();
+            throw;
+        }
+
         _inputs = new RowInputs(_session.InputNames, Description);
         _output =
         [
-            Description.PredictsInput ? PredictorGraph.Error
+            _module is not null ? ModulePreparation.Output
+            : Description.PredictsInput ? PredictorGraph.Error
             : Description.ScoredLabels.Count > 0 ? PredictorGraph.Values
             : "probabilities",
         ];
@@ -78,11 +96,15 @@ public sealed class Predictor : IDisposable
 
     /// <summary>Opens a <c>predictor.onnx</c> file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
-    public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path));
+    public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path), []);
+
+    /// <summary>Opens a <c>predictor.onnx</c>, or the <c>model.safetensors</c> of a module that the engine has.</summary>
+    /// <exception cref="ModelMismatchException">The file is missing or is neither, or the engine's module does not fit it.</exception>
+    public static Predictor Open(string path, IEngine engine) => new(PredictorFile.Read(path), Path.GetFileName(path), [engine]);
 
     /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
     /// <exception cref="ModelMismatchException">The bytes are not a predictor.</exception>
-    public static Predictor Open(byte[] content, string name) => new(PredictorFile.Parse(content, name), name);
+    public static Predictor Open(byte[] content, string name) => new(PredictorFile.Parse(content, name), name, []);
 
     /// <summary>Takes mean and deviation from these rows, for models that learned with <c>standardize: local</c>.</summary>
     /// <exception cref="InvalidOperationException">The model did not learn with local standardization, so it needs no figures.</exception>
@@ -145,7 +167,11 @@ public sealed class Predictor : IDisposable
     public void Dispose() => _calls.Close();
 
     /// <summary>Opens a file that has been checked.</summary>
-    internal static Predictor Open(PredictorFile file, string name) => new(file, name);
+    /// <param name="engines">The program's engines, for a file that needs a module.</param>
+    internal static Predictor Open(PredictorFile file, string name, IReadOnlyList<IEngine> engines) => new(file, name, engines);
+
+    /// <summary>Opens the same model once more, without the figures of <see cref="StandardizeBy"/>.</summary>
+    internal Predictor OpenAgain() => new(PredictorFile.Parse(Content.ToArray(), _name), _name, _engines);
 
     /// <summary>The names of the numbers of a row, with one for each raw sample.</summary>
     internal IReadOnlyList<string> InputNames() => Description.Window is { IsRaw: true } ? FeatureNames.Of(Description) : Columns.Numbers;
@@ -166,7 +192,7 @@ public sealed class Predictor : IDisposable
         var run = _idle.TryDequeue(out var idle) ? idle : new OneRowRun(_session, Description);
         try
         {
-            ValuesOf(run.Run(_options, _output, numbers, texts), rows: 1).CopyTo(outputs);
+            Finish(run.Run(_options, _output, numbers, texts), rows: 1, outputs);
         }
         catch (OnnxRuntimeException error)
         {
@@ -197,7 +223,9 @@ public sealed class Predictor : IDisposable
         try
         {
             using var results = _session.Run(_options, inputs.Values, _output);
-            return ValuesOf(results[0], rows.Count).ToArray();
+            var outputs = new float[rows.Count * OutputCount];
+            Finish(results[0], rows.Count, outputs);
+            return outputs;
         }
         catch (OnnxRuntimeException error)
         {
@@ -205,14 +233,23 @@ public sealed class Predictor : IDisposable
         }
     }
 
-    private ReadOnlySpan<float> ValuesOf(OrtValue result, int rows)
+    private void Finish(OrtValue result, int rows, Span<float> outputs)
     {
         var values = result.GetTensorDataAsSpan<float>();
-        return values.Length == (long)rows * OutputCount
-            ? values
-            : throw new ModelMismatchException(
+        if (_module is not null)
+        {
+            _module.Compute(values, outputs[..(rows * OutputCount)]);
+            return;
+        }
+
+        if (values.Length != (long)rows * OutputCount)
+        {
+            throw new ModelMismatchException(
                 $"the model has {values.Length / rows} outputs and names {OutputCount} of them; the file is damaged, fetch it again"
             );
+        }
+
+        values.CopyTo(outputs);
     }
 
     private ModelMismatchException CannotRun(OnnxRuntimeException error) =>
@@ -227,5 +264,6 @@ public sealed class Predictor : IDisposable
 
         _options.Dispose();
         _session.Dispose();
+        _module?.Dispose();
     }
 }

@@ -3,8 +3,10 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Predicting.Modules;
 using Google.Protobuf;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -16,6 +18,9 @@ namespace FlameEdge.Onnx.Predicting;
 /// <param name="Origin">The job and run that produced the model.</param>
 internal sealed record PredictorFile(byte[] Content, DataDescription Description, IReadOnlyList<string> Classes, ModelOrigin Origin)
 {
+    /// <summary>The <c>model.safetensors</c> of a user's module; else null. <see cref="Content"/> then only prepares its rows.</summary>
+    public ModuleFile? Module { get; init; }
+
     /// <summary>Reads the file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static PredictorFile Read(string path)
@@ -43,28 +48,14 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
     {
         try
         {
+            if (ModuleFile.IsSafetensors(content))
+            {
+                return ModulePreparation.Of(ModuleFile.Parse(content, name));
+            }
+
             var model = ModelProto.Parser.ParseFrom(content);
             Check(model, name);
-            var properties = model.MetadataProps.ToLookup(property => property.Key, property => property.Value, StringComparer.Ordinal);
-            var description = DescriptionText.ReadDescription(Encoding.UTF8.GetBytes(properties[ModelMetadata.Data].First()));
-            return new PredictorFile(
-                content,
-                description,
-                description is { Measured: null, PredictsInput: false }
-                    ? ModelMetadata.ListOf(properties[ModelMetadata.Classes].First())
-                    : [],
-                new(
-                    properties[ModelMetadata.Job].First(),
-                    int.Parse(properties[ModelMetadata.Round].First(), CultureInfo.InvariantCulture),
-                    properties[ModelMetadata.Model].First()
-                )
-                {
-                    NotTested = properties[ModelMetadata.NotTested].Select(ModelMetadata.ListOf).FirstOrDefault(),
-                    Limit = properties[ModelMetadata.Limit].FirstOrDefault() is { } limit
-                        ? double.Parse(limit, CultureInfo.InvariantCulture)
-                        : null,
-                }
-            );
+            return Described(content, model.MetadataProps.ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal));
         }
         catch (Exception error)
             when (error
@@ -81,6 +72,28 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
                 error
             );
         }
+    }
+
+    /// <summary>Reads a file's metadata. <see cref="Parse"/> turns its errors into messages.</summary>
+    public static PredictorFile Described(byte[] content, ILookup<string, string> properties)
+    {
+        var description = DescriptionText.ReadDescription(Encoding.UTF8.GetBytes(properties[ModelMetadata.Data].First()));
+        return new PredictorFile(
+            content,
+            description,
+            description is { Measured: null, PredictsInput: false } ? ModelMetadata.ListOf(properties[ModelMetadata.Classes].First()) : [],
+            new(
+                properties[ModelMetadata.Job].First(),
+                int.Parse(properties[ModelMetadata.Round].First(), CultureInfo.InvariantCulture),
+                properties[ModelMetadata.Model].First()
+            )
+            {
+                NotTested = properties[ModelMetadata.NotTested].Select(ModelMetadata.ListOf).FirstOrDefault(),
+                Limit = properties[ModelMetadata.Limit].FirstOrDefault() is { } limit
+                    ? double.Parse(limit, CultureInfo.InvariantCulture)
+                    : null,
+            }
+        );
     }
 
     private static void Check(ModelProto model, string name)

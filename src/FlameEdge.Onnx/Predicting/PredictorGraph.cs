@@ -17,8 +17,10 @@ internal sealed class PredictorGraph
     public const string MlDomain = "ai.onnx.ml";
 
     private const int TextOpset = 2;
-    private const string Logits = "logits";
     private const string Probabilities = "probabilities";
+
+    /// <summary>The output of the network itself.</summary>
+    public const string Logits = "logits";
 
     /// <summary>The output of a model that gives measured values.</summary>
     public const string Values = "values";
@@ -56,12 +58,31 @@ internal sealed class PredictorGraph
     public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss, double? limit) =>
         new PredictorGraph(network, description).Build(loss, limit);
 
-    private ModelProto Build(LossKind loss, double? limit)
+    /// <summary>Builds a predictor that ends with the network's <see cref="Logits"/>.</summary>
+    /// <inheritdoc cref="Of" path="/exception"/>
+    public static ModelProto OfOutputs(ModelProto network, DataDescription description)
+    {
+        var graph = new PredictorGraph(network, description);
+        graph.AppendNetwork();
+        var output = network.Graph.Output[0].Clone();
+        output.Name = Logits;
+        graph._graph.Output.Add(output);
+        return graph.ToModel();
+    }
+
+    // Returns the prepared rows.
+    private Value AppendNetwork()
     {
         var rows = Preparation.Append(_graph, _writer, _description);
         _names[_input.Name] = Shaped(rows).Name;
         _writer.Precision = DataType.Float;
         CopyNetwork();
+        return rows;
+    }
+
+    private ModelProto Build(LossKind loss, double? limit)
+    {
+        var rows = AppendNetwork();
         if (_description.PredictsInput)
         {
             AppendError(rows, limit);
@@ -75,6 +96,11 @@ internal sealed class PredictorGraph
             AppendProbabilities(loss);
         }
 
+        return ToModel();
+    }
+
+    private ModelProto ToModel()
+    {
         var model = new ModelProto
         {
             IrVersion = _network.IrVersion,

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Models;
 
 namespace FlameEdge.CurrentModels;
 
@@ -8,6 +9,9 @@ internal interface IJobVersions
 {
     /// <summary>True while the broker is reached.</summary>
     bool IsConnected { get; }
+
+    /// <summary>The program's engines, for versions that need a module.</summary>
+    IReadOnlyList<IEngine> Engines => [];
 
     /// <summary>Streams each status of the job, and null when it is deleted. It waits for the broker and for the job.</summary>
     IAsyncEnumerable<JobStatus?> WatchAsync(CancellationToken cancellationToken);

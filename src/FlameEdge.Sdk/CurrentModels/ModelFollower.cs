@@ -50,9 +50,9 @@ internal sealed partial class ModelFollower : IDisposable
     /// <inheritdoc/>
     public void Dispose() => Model.Close();
 
-    private static FlameEdgeModel Open(string version, byte[] predictor)
+    private FlameEdgeModel Open(string version, byte[] predictor)
     {
-        var model = FlameEdgeModel.Of(predictor, version, version);
+        var model = FlameEdgeModel.Of(predictor, version, version, _fleet.Engines);
         if (!model.IsStandardizedLocally)
         {
             return model;
@@ -166,7 +166,7 @@ internal sealed partial class ModelFollower : IDisposable
                 Use(Open(version, predictor.ToArray()), predictor);
             }
         }
-        catch (Exception error) when (error is ModelMismatchException or TopologyException)
+        catch (Exception error) when (error is ModelMismatchException or TopologyException or UserCodeException)
         {
             _unusable = name == Model.Job ? null : name;
             _whyNone = $"{name} cannot be used: {error.Message}";

@@ -34,6 +34,7 @@ internal sealed class ClientRecipe(HostedParts parts) : IStartChecked, IHealthSo
         var options = new FlameEdgeClientOptions { Mqtt = parts.ReadMqtt() };
         parts.Configuration.ReadClient(options);
         _configure?.Invoke(options);
+        parts.Engines.ForEach(options.Engines.Add);
         return options.Copy();
     }
 

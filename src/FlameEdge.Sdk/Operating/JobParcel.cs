@@ -74,7 +74,7 @@ internal sealed record JobParcel(
         var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
-        Pack(text["model"], "path", reading.Plan?.Job.Model is { IsOnlyWeights: true } own ? ReaderOf(own, isWithData) : ModelInOneFile.Of);
+        Pack(text["model"], "path", ReaderOf(reading.Plan?.Job.Model, isWithData));
         foreach (var dataset in isWithData ? (text["datasets"] as JsonArray)?.OfType<JsonObject>() ?? [] : [])
         {
             Pack(dataset, "path", DataFolder.Everywhere.ReadAllBytes);
@@ -135,14 +135,25 @@ internal sealed record JobParcel(
         }
     }
 
-    private static Func<string, byte[]> ReaderOf(ModelSpec own, bool isWithData)
+    private static Func<string, byte[]> ReaderOf(ModelSpec? model, bool isWithData)
     {
+        if (model is { NeedsModule: true, Path: { } start })
+        {
+            WeightFiles.Open(start, model.Folder).Dispose();
+            return File.ReadAllBytes;
+        }
+
+        if (model is not { IsOnlyWeights: true })
+        {
+            return ModelInOneFile.Of;
+        }
+
         if (isWithData)
         {
             throw new TopologyException("a loop of kind: own gets no data that comes with a job; copy the data to the gateways");
         }
 
-        OwnModel.Check(own);
+        OwnModel.Check(model);
         return File.ReadAllBytes;
     }
 }

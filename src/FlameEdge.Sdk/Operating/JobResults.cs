@@ -39,7 +39,7 @@ internal static class JobResults
         );
         return learned.Weights
             ?? throw new ModelMismatchException(
-                $"the model of '{job.Summary.Job}' is not of kind: own, so it has no {OwnModel.ResultFile}"
+                $"the model of '{job.Summary.Job}' is not of kind: own or torch, so it has no {OwnModel.ResultFile}"
             );
     }
 

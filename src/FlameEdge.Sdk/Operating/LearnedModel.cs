@@ -2,10 +2,15 @@ using System.Buffers;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Predicting.Modules;
+using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Running;
 using FlameEdge.State;
@@ -18,7 +23,7 @@ namespace FlameEdge.Operating;
 /// <param name="Files">The ONNX files.</param>
 internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles Files)
 {
-    /// <summary>The content of <c>model.safetensors</c>; null unless an own loop has trained the model.</summary>
+    /// <summary>The content of <c>model.safetensors</c>; null unless the model is an own loop's or a Torch module.</summary>
     public byte[]? Weights { get; private init; }
 
     /// <summary>Builds the model files.</summary>
@@ -43,6 +48,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
     {
         var learned = await BuildAsync(document, snapshot, fetch, isOnlyPredictor: true);
         return learned.Files.Predictor
+            ?? learned.Weights
             ?? throw new ModelMismatchException(
                 learned.Files.Notes is [var why, ..]
                     ? why
@@ -64,19 +70,15 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             );
         }
 
-        if (model.NeedsModule)
-        {
-            throw new ModelMismatchException($"the module '{model.Module}' exists only in the program that adds it");
-        }
-
         if (model.HasNoPredictor && isOnlyPredictor)
         {
             throw new ModelMismatchException(OwnModel.NoPredictor);
         }
 
-        if (model.Path is not { } path)
+        // A module's checkpoint is enough, so its first weights may stay on the gateways.
+        if (model.Path is not { } path || (model.NeedsModule && !document.Files.ContainsKey(Path.GetRelativePath("/", path))))
         {
-            return Of(job, model, snapshot, isOnlyPredictor);
+            return model.NeedsModule ? OfModule(job, model with { Path = null }, snapshot) : Of(job, model, snapshot, isOnlyPredictor);
         }
 
         var file = Path.Combine(Directory.CreateTempSubdirectory("flame-edge-").FullName, "model.onnx");
@@ -86,9 +88,10 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
                 ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
-            return model.IsOnlyWeights
-                ? OfWeights(job, model with { Path = file }, snapshot)
-                : OfFile(job, model with { Path = file }, snapshot, isOnlyPredictor);
+            var local = model with { Path = file };
+            return model.IsOnlyWeights ? OfWeights(job, local, snapshot)
+                : model.NeedsModule ? OfModule(job, local, snapshot)
+                : OfFile(job, local, snapshot, isOnlyPredictor);
         }
         finally
         {
@@ -106,6 +109,36 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         own.Write(weights, learned.Values);
         return new(parameters.WrittenMemory, new(null, null, [])) { Weights = weights.ToArray() };
     }
+
+    private static LearnedModel OfModule(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
+    {
+        var tensors = RunSnapshot.ModuleOf(snapshot)
+            ?? throw new ModelMismatchException(
+                $"an aggregator before 0.5.0 does not name the tensors of the module '{model.Module}'; upgrade it, and run the job again"
+            );
+        using var start = model.Path is { } path ? WeightFiles.Open(path, DataFolder.Everywhere) : null;
+        var learned = RunSnapshot.ModelOf(snapshot, job, tensors.ToLayout());
+        var module = new ModuleModel(start is null ? tensors : tensors.CompletedFrom(start), learned);
+        var (round, description) = RunSnapshot.OriginOf(snapshot);
+        var origin = OriginOf(job, snapshot, learned, round, description);
+        var parameters = new ArrayBufferWriter<byte>();
+        UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
+        using var weights = new MemoryStream();
+        module.Write(weights, ModuleMetadata.Of(description, job.Training.Loss, origin));
+        return new(parameters.WrittenMemory, new(null, null, module.Note is { } note ? [note] : [])) { Weights = weights.ToArray() };
+    }
+
+    private static ModelOrigin OriginOf(
+        JobSpec job,
+        ReadOnlyMemory<byte> snapshot,
+        ParameterSet learned,
+        int round,
+        DataDescription? rows
+    ) =>
+        new(job.Name.Value, round, learned.ContentHash())
+        {
+            Limit = rows is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
+        };
 
     private static LearnedModel OfFile(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot, bool isOnlyPredictor)
     {
@@ -137,10 +170,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
 
         // A job that only scores stores no state of its optimizer.
         var learned = RunSnapshot.ModelOf(snapshot, model.IsOnlyScored ? job with { Optimizer = new() } : job, trainer.Layout);
-        var origin = new ModelOrigin(job.Name.Value, round, learned.ContentHash())
-        {
-            Limit = description is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
-        };
+        var origin = OriginOf(job, snapshot, learned, round, description);
         if (isOnlyPredictor && description is not null && trainer is OnnxTrainer network)
         {
             return new(default, ModelFiles.OnlyPredictor(job, description, network, learned.Values, origin));

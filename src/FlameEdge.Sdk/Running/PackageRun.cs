@@ -57,7 +57,15 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         }
 
         IReadOnlyList<string> lacks = plan.Job.Model is { HasNoPredictor: true } ? [OwnModel.NoPredictor] : results.Notes;
-        return new(folder, options.Folder is null, record, lacks.Count > 0 ? string.Join(' ', lacks) : null);
+        var modelFile = plan.Job.Model is { NeedsModule: true } ? OwnModel.ResultFile : SiteFile.Predictor;
+        return new(
+            folder,
+            options.Folder is null,
+            record,
+            lacks.Count > 0 ? string.Join(' ', lacks) : null,
+            modelFile,
+            [.. options.Engines]
+        );
     }
 
     private RunRequest RequestOf(JobPlan plan, string folder) =>

@@ -8,9 +8,11 @@ using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Predicting.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -205,7 +207,15 @@ internal sealed class RunResults(
     {
         if (exporter is OwnModel own)
         {
-            WriteWeights(model, own, name, files);
+            WriteWeights(model, stream => own.Write(stream, model.Values), name, predictor, files);
+            return;
+        }
+
+        if (exporter is ModuleModel module)
+        {
+            var metadata = ModuleMetadata.Of(description, plan.Job.Training.Loss, origin);
+            WriteWeights(model, stream => module.Write(stream, metadata), name, predictor, files);
+            Notes = [.. Notes.Union(description is null ? [] : ModelFiles.WarningsOf(description, origin))];
             return;
         }
 
@@ -239,14 +249,14 @@ internal sealed class RunResults(
         Notes = [.. Notes, .. made.Notes.Except(Notes)];
     }
 
-    // The models of own loops are often large, so they are written without a copy in memory.
-    private void WriteWeights(ParameterSet model, OwnModel own, string name, List<string> files)
+    // Users' own networks are often large, so they are written without a copy in memory.
+    private void WriteWeights(ParameterSet model, Action<Stream> write, string name, string predictor, List<string> files)
     {
         DurableFile.Write(Path.Combine(folder, $"{name}.parameters"), ModelWriter.Encode(UpdateCodec.Plain, model));
-        PendingFile.Write(Path.Combine(folder, name + own.Extension), stream => own.Write(stream, model.Values));
-        files.AddRange($"{name}.parameters", name + own.Extension);
+        PendingFile.Write(Path.Combine(folder, $"{name}.safetensors"), write);
+        files.AddRange($"{name}.parameters", $"{name}.safetensors");
         WriteOrRemove($"{name}.onnx", null, files);
-        WriteOrRemove(Path.Combine(Path.GetDirectoryName(name) ?? "", "predictor.onnx"), null, files);
+        WriteOrRemove($"{predictor}.onnx", null, files);
     }
 
     // Deletes a leftover file of an earlier run, which would be mistaken for a result of this one.

@@ -16,7 +16,7 @@ public partial class FolderOrderTests
         ["Live"] =
             "People | ., Answers, Detecting, Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
-        ["Models"] = "Description | . | Declared, Loops",
+        ["Models"] = "Description | . | Declared, Loops | Modules",
         ["Parameters"] = ". | Codecs, Tensors",
         ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",

@@ -22,6 +22,7 @@ public static class WeightFiles
     {
         using var file = Open(path, DataFolder.Everywhere);
         RequireFit(file.Header, weights.Tensors, "the model");
+        OmittedTensors.Require(file.Header, weights, "the model");
         Load(weights, file);
     }
 
@@ -51,7 +52,12 @@ public static class WeightFiles
     /// <summary>Checks that a model has each tensor of a file.</summary>
     /// <param name="owner">The model in a message.</param>
     /// <exception cref="ModelMismatchException">A tensor is missing, or has another shape or kind of number.</exception>
-    internal static void RequireFit(TensorHeader file, IReadOnlyList<WeightTensor> tensors, string owner)
+    internal static void RequireFit(
+        TensorHeader file,
+        IReadOnlyList<WeightTensor> tensors,
+        string owner,
+        string remedy = "use the same network for both"
+    )
     {
         var own = tensors.DistinctBy(static tensor => tensor.Name).ToDictionary(static tensor => tensor.Name, StringComparer.Ordinal);
         foreach (var entry in file.Entries)
@@ -68,7 +74,7 @@ public static class WeightFiles
             {
                 throw new ModelMismatchException(
                     $"the model file has the tensor {entry.Name} with the shape {TensorEntry.TextOf(entry.Shape)}, but {owner} {fault}; "
-                        + "use the same network for both"
+                        + remedy
                 );
             }
         }
@@ -76,35 +82,40 @@ public static class WeightFiles
 
     internal static void Save(IWeights weights, Stream target)
     {
-        var header = TensorHeader.Aligned(
-            weights.Tensors.Select(static tensor => new TensorEntry(
-                tensor.Name,
-                tensor.IsInteger ? TensorType.Int64 : TensorType.Float32,
-                tensor.Shape
-            ))
-        );
+        var header = TensorHeader.Aligned(weights.Tensors.Select(EntryOf));
         target.Write(header.ToBytes());
         foreach (var entry in header.Entries)
         {
-            var bytes = new byte[entry.Bytes];
-            if (entry.Type.IsFloat)
-            {
-                weights.Read(entry.Name, MemoryMarshal.Cast<byte, float>(bytes.AsSpan()));
-            }
-            else
-            {
-                weights.ReadIntegers(entry.Name, MemoryMarshal.Cast<byte, long>(bytes.AsSpan()));
-            }
-
-            target.Write(bytes);
+            target.Write(BytesOf(weights, entry));
         }
     }
 
+    /// <summary>The values of a model's tensor, as float32 or int64.</summary>
+    internal static byte[] BytesOf(IWeights weights, TensorEntry entry)
+    {
+        var bytes = new byte[entry.Bytes];
+        if (entry.Type.IsFloat)
+        {
+            weights.Read(entry.Name, MemoryMarshal.Cast<byte, float>(bytes.AsSpan()));
+        }
+        else
+        {
+            weights.ReadIntegers(entry.Name, MemoryMarshal.Cast<byte, long>(bytes.AsSpan()));
+        }
+
+        return bytes;
+    }
+
+    /// <summary>A model's tensor as a file stores it.</summary>
+    internal static TensorEntry EntryOf(WeightTensor tensor) =>
+        new(tensor.Name, tensor.IsInteger ? TensorType.Int64 : TensorType.Float32, tensor.Shape);
+
     /// <summary>Loads a file that fits the model.</summary>
-    internal static void Load(IWeights weights, TensorFile file)
+    /// <param name="only">The tensors to load; null for all.</param>
+    internal static void Load(IWeights weights, TensorFile file, IEnumerable<TensorEntry>? only = null)
     {
         var integers = weights.Tensors.Where(static tensor => tensor.IsInteger).Select(static tensor => tensor.Name).ToHashSet();
-        foreach (var entry in file.Header.Entries)
+        foreach (var entry in only ?? file.Header.Entries)
         {
             if (integers.Contains(entry.Name))
             {

@@ -32,11 +32,11 @@ internal static class SettingsReader
             problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, cnn, onnx, torch, trees or own");
         }
 
-        if (kind is not ModelSpec.OwnKind && kind is "onnx" != fields["path"] is not null)
+        if (kind is not (ModelSpec.OwnKind or "torch") && kind is "onnx" != fields["path"] is not null)
         {
             problems.Add(
                 fields["path"] ?? node,
-                $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx or own; remove it")}"
+                $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx, torch or own; remove it")}"
             );
         }
 
@@ -64,9 +64,9 @@ internal static class SettingsReader
             problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it");
         }
 
-        if (kind is not "onnx" && fields["newLastLayer"] is { } renewal)
+        if (kind is not "onnx" && (kind is not "torch" || fields["path"] is null) && fields["newLastLayer"] is { } renewal)
         {
-            problems.Add(renewal, "model: newLastLayer belongs to kind: onnx; remove it");
+            problems.Add(renewal, "model: newLastLayer belongs to kind: onnx, or to kind: torch with a path; remove it");
         }
 
         var model = new ModelSpec

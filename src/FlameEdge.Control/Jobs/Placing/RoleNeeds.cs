@@ -2,6 +2,7 @@ using FlameEdge.Federated;
 using FlameEdge.Models.Declared;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;
@@ -58,6 +59,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
         if (job.Model is { HasOwnLoop: true })
         {
             yield return OwnModel.Support;
+        }
+
+        if (job.Model is { NeedsModule: true, Path: not null })
+        {
+            yield return ModuleFile.Support;
         }
 
         if (SampleJobs.Has(job))

@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Training;
 using FlameEdge.Models;
+using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
@@ -166,13 +167,8 @@ internal sealed class PersonalTraining : IDisposable
         }
 
         last.Load(_own.Span);
-        return new(
-            _spec.Kind,
-            new ParameterSet(_layout, _own.ToArray()),
-            ScoreAt(SharedAccuracy),
-            ScoreAt(OwnAccuracy),
-            last as IModelExporter
-        );
+        var own = new ParameterSet(_layout, _own.ToArray());
+        return new(_spec.Kind, own, ScoreAt(SharedAccuracy), ScoreAt(OwnAccuracy), ModuleModel.ExporterOf(_context.Job.Model, last, own));
 
         EvaluationResult? ScoreAt(int at) =>
             _heldOut is null

@@ -51,6 +51,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="found">Returns the last messages of a search for sensors; null without one.</param>
     /// <param name="journal">The agent's journal; null to open one.</param>
     /// <param name="clock">The clock of the monitors; null for <paramref name="time"/>.</param>
+    /// <param name="engines">The program's engines, for models that need a module.</param>
     public AgentDatasets(
         DatasetLines lines,
         IStateStore state,
@@ -62,7 +63,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Notifier? notifier = null,
         Func<IReadOnlyList<TopicMessage>>? found = null,
         AgentJournal? journal = null,
-        TimeProvider? clock = null
+        TimeProvider? clock = null,
+        IReadOnlyList<IEngine>? engines = null
     )
     {
         _time = time;
@@ -85,7 +87,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 State = state,
                 DataFolder = dataFolder,
                 Models = Models,
-                Open = LiveClassifier.Open,
+                Open = LiveClassifier.OpenerWith(engines ?? []),
                 IsListening = () => lines.Sensors()?.IsConnected == true,
                 BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
                 Ping = () => lines.Sensors()?.Ping(),

@@ -132,7 +132,8 @@ internal sealed partial class AgentService(
                 webhooks,
                 Found,
                 journal,
-                clock
+                clock,
+                host.Engines
             );
             follower.Monitors = datasets.Monitors;
             self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;

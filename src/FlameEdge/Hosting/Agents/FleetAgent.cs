@@ -8,6 +8,7 @@ using FlameEdge.Federated;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -107,6 +108,7 @@ public sealed partial class FleetAgent : IDisposable
                 PictureJobs.AutoencoderSupport,
                 DescribedFile.Support,
                 CalendarFeatures.Support,
+                ModuleFile.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
             ],

@@ -1,0 +1,92 @@
+using System.Numerics.Tensors;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Modules;
+
+namespace FlameEdge.Onnx.Predicting.Modules;
+
+/// <summary>Runs a user's module on prepared rows, and turns its outputs into what <see cref="PredictorGraph"/> gives. Thread-safe.</summary>
+internal sealed class ModuleOutputs : IDisposable
+{
+    private readonly ILearnedModule _module;
+    private readonly int _width;
+    private readonly int _outputs;
+    private readonly bool _predictsInput;
+    private readonly NumberLabel[]? _labels;
+    private readonly string _form;
+
+    /// <exception cref="FlameEdgeException">No engine has the module, or the module does not fit the file.</exception>
+    public ModuleOutputs(ModuleFile file, DataDescription description, IEnumerable<IEngine> engines)
+    {
+        _width = file.SampleShape.Aggregate(1, static (product, size) => product * size);
+        _outputs = file.Outputs;
+        _predictsInput = description.PredictsInput;
+        _labels = description.Measured?.Select(static label => label.Scaled).ToArray();
+        _form = _labels is [{ IsClass: true }, ..]
+            ? ModuleMetadata.Sigmoid
+            : file.Metadata.GetValueOrDefault(ModuleMetadata.Probabilities, "");
+        if (_form is not (ModuleMetadata.Softmax or ModuleMetadata.Sigmoid or ModuleMetadata.Clip))
+        {
+            throw new ModelMismatchException(
+                $"{file.Name} has no known {ModuleMetadata.Probabilities}; upgrade FlameEdge, or fetch it again"
+            );
+        }
+
+        _module = (engines.OfType<IModuleEngine>().FirstOrDefault() ?? throw file.Lacking()).Open(file);
+    }
+
+    /// <summary>Computes probabilities, measured values or errors. They are NaN for a row with a missing value.</summary>
+    public void Compute(ReadOnlySpan<float> prepared, Span<float> results)
+    {
+        var rows = prepared.Length / _width;
+        var outputs = _predictsInput ? new float[rows * _outputs] : results;
+        _module.Run(prepared, outputs);
+        for (var row = 0; row < rows; row++)
+        {
+            var sample = prepared.Slice(row * _width, _width);
+            var own = outputs.Slice(row * _outputs, _outputs);
+            if (_predictsInput)
+            {
+                TensorPrimitives.Subtract(own, sample, own);
+                results[row] = TensorPrimitives.SumOfSquares(own) / _width;
+            }
+            else if (TensorPrimitives.IsNaNAny(sample))
+            {
+                // A module may turn NaN into a number, which would look like an answer.
+                own.Fill(float.NaN);
+            }
+            else
+            {
+                Convert(own);
+            }
+        }
+    }
+
+    public void Dispose() => _module.Dispose();
+
+    private void Convert(Span<float> outputs)
+    {
+        if (_labels is [{ IsClass: false }, ..])
+        {
+            for (var at = 0; at < outputs.Length; at++)
+            {
+                outputs[at] = (float)((outputs[at] * _labels[at].Deviation) + _labels[at].Mean);
+            }
+        }
+        else if (_form == ModuleMetadata.Softmax)
+        {
+            // Without the shift, a logit above 88 would overflow.
+            TensorPrimitives.Subtract(outputs, TensorPrimitives.Max(outputs), outputs);
+            TensorPrimitives.SoftMax(outputs, outputs);
+        }
+        else if (_form == ModuleMetadata.Sigmoid)
+        {
+            TensorPrimitives.Sigmoid(outputs, outputs);
+        }
+        else
+        {
+            TensorPrimitives.Clamp(outputs, 0, 1, outputs);
+        }
+    }
+}

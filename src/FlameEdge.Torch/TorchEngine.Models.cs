@@ -1,0 +1,17 @@
+using FlameEdge.Models.Modules;
+using FlameEdge.Torch.Native;
+using FlameEdge.Torch.Predicting;
+
+namespace FlameEdge.Torch;
+
+/// <content>Predicts with the <c>model.safetensors</c> of a module.</content>
+public sealed partial class TorchEngine : IModuleEngine
+{
+    /// <inheritdoc/>
+    ILearnedModule IModuleEngine.Open(ModuleFile file)
+    {
+        var create = FactoryOf(file.Module);
+        TorchRuntime.Start();
+        return LearnedModule.Of(file, create);
+    }
+}

@@ -1,0 +1,15 @@
+using FlameEdge.Models.Modules;
+using FlameEdge.Torch.Predicting;
+
+namespace FlameEdge.Torch;
+
+/// <content>Lists a module's tensors for its model file.</content>
+public sealed partial class TorchTrainer : IModuleTrainer
+{
+    /// <inheritdoc/>
+    ModuleTensors IModuleTrainer.TensorsOf(string module, long maxBytes)
+    {
+        using var call = _calls.Enter();
+        return new(module, _network.SampleShape, _network.ClassCount, StateTensors.Of(_network, maxBytes));
+    }
+}
