@@ -10,7 +10,7 @@ public sealed partial class TorchEngine : IModuleEngine
     /// <inheritdoc/>
     ILearnedModule IModuleEngine.Open(ModuleFile file)
     {
-        var create = FactoryOf(file.Module);
+        var create = _modules.GetValueOrDefault(file.Module) ?? throw file.Lacking();
         TorchRuntime.Start();
         return LearnedModule.Of(file, create);
     }

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.CExport;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.View.Serving;
@@ -68,6 +69,7 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
     }
 
     /// <summary>Sends the <c>predictor.onnx</c> of the job that the query names, or with <c>format=c</c> its C header.</summary>
+    /// <remarks>A Torch module is sent as its <c>model.safetensors</c>.</remarks>
     public Task SendModelAsync(HttpContext context) => DoAsync(context, async token =>
         {
             var model = await client.FetchPredictorAsync(context.Request.Query["name"].ToString(), token);
@@ -78,7 +80,7 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             }
 
             context.Response.StatusCode = StatusCodes.Status200OK;
-            context.Response.ContentType = "application/octet-stream";
+            context.Response.ContentType = ModuleFile.IsSafetensors(model.Span) ? "application/x-safetensors" : "application/octet-stream";
             context.Response.ContentLength = model.Length;
             await context.Response.Body.WriteAsync(model, context.RequestAborted);
         });

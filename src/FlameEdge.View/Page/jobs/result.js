@@ -57,7 +57,7 @@ export class Result {
     button.disabled = false;
     this.#tell(problem ?? "", problem !== null);
     if (problem === null) {
-      saveAs(this.#name, ending, answer);
+      saveAs(this.#name, answer.type === "application/x-safetensors" ? "safetensors" : ending, answer);
     }
   }
 
