@@ -65,16 +65,19 @@ internal sealed record StopState
         }
 
         var isPerfect = round.Accuracy >= 1 && loss < PerfectLoss;
-        var isGain = !isPerfect && loss < Mark * (1 - GainShare);
+        var isGain = !isPerfect && loss < Raised(Mark, -GainShare);
         return new()
         {
             Best = loss < Best.Record.Loss ? KeptRound.Of(round, blob) : Best,
             Judged = round.Round,
             Mark = isGain ? loss : Mark,
             Waited = isGain ? 0 : Waited + 1,
-            IsFlat = !isPerfect && round.Round < EarlyPatiences * patience && loss <= Best.Record.Loss * (1 + FlatShare),
+            IsFlat = !isPerfect && round.Round < EarlyPatiences * patience && loss <= Raised(Best.Record.Loss, FlatShare),
         };
     }
+
+    // An own loss may be below zero.
+    private static double? Raised(double? loss, double share) => loss * (loss < 0 ? 1 - share : 1 + share);
 
     private static int? RowsOfLoss(RoundResult? round) => round?.EvaluationRows - (round?.NonFiniteRows ?? 0);
 }
