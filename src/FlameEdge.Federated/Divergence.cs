@@ -32,7 +32,7 @@ internal static class Divergence
 
     /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
     public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
-        context.Job.Model is not { HasOwnLoop: true } ? Of(last, rows, context.Description, context.Job.Training.LearningRate)
+        context.Job.Model is not { HasOwnLoop: true } ? OfEngine(context, last, rows)
         : HasNoFiniteLoss(last) && last.NonFiniteRows > 0
             ? $"the model of round {last.Round} has no finite loss; check the loop's function that evaluates, or lower its learning rate"
         : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)
@@ -56,6 +56,21 @@ internal static class Divergence
 
     /// <summary>True if a round's model was scored, and its loss is infinite or not a number. Such a model is no result.</summary>
     public static bool HasNoFiniteLoss(RoundResult round) => round is { EvaluationRows: > 0, Loss: null };
+
+    // The size of an own loss cannot be compared with that of guessing. It may also be the reason for values that are not finite.
+    private static string? OfEngine(RoleContext context, RoundResult last, Dataset? rows)
+    {
+        var rate = context.Job.Training.LearningRate;
+        if ((context.Training.OwnLoss ?? context.Job.Training.OwnLoss) is not { } loss)
+        {
+            return Of(last, rows, context.Description, rate);
+        }
+
+        var judged = last.Loss is null ? last : last with { Loss = 0 };
+        return Of(judged, rows, context.Description, rate) is { } fault
+            ? $"{fault}, or check that the loss '{loss}' and its gradient stay finite"
+            : null;
+    }
 
     private static string Remedy(Dataset? rows, DataDescription? description, double learningRate)
     {

@@ -133,6 +133,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
         using var call = _calls.Enter();
+        RequireBuiltInLoss();
         RequireFit(data);
         var (model, rows) = Shortened(data);
         if (!_trainings.TryGetValue(model, out var local))
@@ -150,6 +151,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
         using var call = _calls.Enter();
+        RequireBuiltInLoss();
         RequireFit(data);
         var (model, rows) = Shortened(data);
         if (!_scorers.TryGetValue(model, out var scorer))
@@ -225,6 +227,17 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         Close(_trainings);
         _front?.Dispose();
         _state.Dispose();
+    }
+
+    // A model with an own loss may still be opened here, to write its files.
+    private void RequireBuiltInLoss()
+    {
+        if (_training.OwnLoss is { } loss)
+        {
+            throw new ModelMismatchException(
+                $"the own loss '{loss}' needs the torch runtime; open the model with a TorchEngine that adds it"
+            );
+        }
     }
 
     private void RequireFit(Dataset data)

@@ -73,7 +73,7 @@ public enum ChannelFault
 public sealed class StateException(string message, Exception? inner = null) : FlameEdgeException(message, inner);
 
 /// <summary>
-/// Custom code has failed: a role, an engine, a trainer, a selector, a robust rule or an optimizer.
+/// Custom code has failed: a role, an engine, a trainer, a module, a loss, a selector, a robust rule or an optimizer.
 /// The exception that it threw is the inner exception.
 /// </summary>
 /// <param name="kind">The kind of code that failed, such as <c>role</c> or <c>robust rule</c>.</param>
@@ -84,7 +84,8 @@ public sealed class UserCodeException(string kind, string name, string message, 
     : FlameEdgeException(message, inner)
 {
     /// <summary>
-    /// The kind of code that failed: <c>role</c>, <c>engine</c>, <c>trainer</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.
+    /// The kind of code that failed: <c>role</c>, <c>engine</c>, <c>trainer</c>, <c>module</c>, <c>loss</c>, <c>selector</c>,
+    /// <c>robust rule</c> or <c>optimizer</c>.
     /// </summary>
     public string Kind { get; } = kind;
 

@@ -40,6 +40,7 @@ public interface ITrainer : IDisposable
         throw new Diagnostics.TopologyException("the job's runtime has a fixed learning rate; remove training.learningRateDecay");
 
     /// <summary>Scores the model: accuracy by argmax (lowest index on ties), mean loss as <see cref="Scoring"/> counts it.</summary>
+    /// <remarks>With <see cref="TrainingSpec.OwnLoss"/>, the loss is the mean of that loss.</remarks>
     EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken);
 }
 

@@ -16,7 +16,7 @@ public sealed class SampleLosses : IDisposable
     {
         _trainer = trainer;
         _training = training;
-        _pass = (trainer as IGradientSource)?.OpenPass([]);
+        _pass = training.OwnLoss is null ? (trainer as IGradientSource)?.OpenPass([]) : null;
     }
 
     /// <summary>The loss of every row, in their order.</summary>
@@ -24,6 +24,11 @@ public sealed class SampleLosses : IDisposable
     /// <param name="cancellationToken">Cancels the operation.</param>
     public float[] Measure(Dataset data, CancellationToken cancellationToken)
     {
+        if (_training.OwnLoss is not null && _trainer is IRowLosses own)
+        {
+            return own.LossesOf(data, cancellationToken);
+        }
+
         var losses = new float[data.Count];
         var atOnce = Scoring.RowsAtOnce(data.FeatureCount);
         float[] converted = [];

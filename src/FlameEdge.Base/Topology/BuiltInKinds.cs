@@ -11,6 +11,7 @@ internal static class BuiltInKinds
         Format = "format",
         Codec = "codec",
         Trainer = "trainer",
+        Loss = "loss",
         Runtime = "runtime";
 
     // A test compares these names with the names that the readers accept.
@@ -47,6 +48,7 @@ internal static class BuiltInKinds
         ],
         [Format] = ["csv", "idx", "vibration"],
         [Codec] = [.. Enum.GetValues<ValueKind>().Select(CodecSpec.NameOf), "top-k", "delta"],
+        [Loss] = TrainingReader.Losses,
         [Runtime] = ["onnx", "torch"],
     };
 

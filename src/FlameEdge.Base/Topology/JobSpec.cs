@@ -83,6 +83,7 @@ public sealed record JobSpec
                 .SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
             .. read.Select(id => Datasets.GetValueOrDefault(id)?.Source?.Own),
             role.IsDataConsumer && Model is { HasOwnLoop: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
+            OwnLosses.Of(this, role) is { } loss ? OwnKind.OfLoss(loss) : null,
         ];
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
     }
@@ -92,10 +93,15 @@ public sealed record JobSpec
     /// </summary>
     public TrainingSpec TrainingOf(RoleName role) => TrainingReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
 
-    /// <summary>The engine of a role, among those of a program in their order. ONNX Runtime cannot open a module of TorchSharp.</summary>
-    internal string RuntimeOf(RoleName role, IReadOnlyList<string> engines) =>
-        TrainingOf(role).Runtime
-        ?? (Model is { NeedsModule: true } && engines[0] == "onnx" && engines.Contains("torch") ? "torch" : engines[0]);
+    /// <summary>
+    /// The engine of a role, among those of a program in their order. ONNX Runtime cannot run a module or a loss of TorchSharp.
+    /// </summary>
+    internal string RuntimeOf(RoleName role, IReadOnlyList<string> engines)
+    {
+        var training = TrainingOf(role);
+        var needsTorch = training.OwnLoss is not null || (Model is { NeedsModule: true } && engines[0] == "onnx");
+        return training.Runtime ?? (needsTorch && engines.Contains("torch") ? "torch" : engines[0]);
+    }
 
     /// <summary>True if the role is a Canoe site with an own network. A stored stream brings its own model.</summary>
     internal bool IsPatchedIn(RoleSpec role) => role.Program == Programs.Site && Model is { IsPatched: true } && Canoe.Stream is null;
@@ -261,8 +267,12 @@ public sealed record TrainingSpec
     /// <summary>The key that names <see cref="Predicts"/> in a job file, such as <c>predict: number</c>.</summary>
     internal string PredictKey => $"predict: {Predicts.ToString().ToLowerInvariant()}";
 
-    /// <summary>The loss function to minimize.</summary>
+    /// <summary>The loss function to minimize, unless <see cref="OwnLoss"/> is set.</summary>
     public LossKind Loss { get; init; }
+
+    /// <summary>The name of a loss that the program adds with <c>TorchEngine.AddLoss</c>; null to use <see cref="Loss"/>.</summary>
+    /// <remarks>Training and scores use it. <see cref="Loss"/> then decides only how outputs become probabilities.</remarks>
+    public string? OwnLoss { get; init; }
 
     /// <summary>The residual at which <see cref="LossKind.Huber"/> becomes linear; above 0.</summary>
     public double HuberDelta { get; init; } = 1;

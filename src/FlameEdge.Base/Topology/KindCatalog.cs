@@ -85,7 +85,11 @@ public sealed class KindCatalog : IKindOwner
     /// built-in one.
     /// </summary>
     internal KindCatalog AmongOthersExceptTypingErrors() =>
-        new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
+        new(_kinds)
+        {
+            IsOfOthers = static (family, kind) =>
+                (family == BuiltInKinds.Loss ? OwnLosses.LookalikeOf(kind) : NearestName.Of(kind, BuiltInKinds.Of(family))) is null,
+        };
 
     /// <summary>The kinds of a family.</summary>
     internal IEnumerable<string> Names(string family) => _kinds.Keys.Where(key => key.Family == family).Select(static key => key.Kind);
@@ -124,6 +128,9 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
     /// <summary>A user's loop. It has no factory here, because only the workers that train look it up, when they start.</summary>
     public static OwnKind OfTrainer(string name) =>
         new(BuiltInKinds.Trainer, name, new("model", new SpecMapping(default, []), new()), null);
+
+    /// <summary>A user's loss. It has no factory here, because an engine holds it.</summary>
+    public static OwnKind OfLoss(string name) => new(BuiltInKinds.Loss, name, new("training", new SpecMapping(default, []), new()), null);
 
     /// <summary>Returns the kind's factory.</summary>
     /// <exception cref="Diagnostics.TopologyException">This program does not include the kind.</exception>

@@ -38,6 +38,10 @@ public static class NearestName
     internal static bool IsOneEdit(string first, string second) =>
         Math.Max(first.Length, second.Length) <= LongestName && Math.Abs(first.Length - second.Length) <= 1 && Distance(first, second) == 1;
 
+    /// <summary>True if the two names differ by at most so many edits.</summary>
+    internal static bool IsWithin(string first, string second, int edits) =>
+        Math.Max(first.Length, second.Length) <= LongestName && Distance(first, second) <= edits;
+
     private static int Distance(string first, string second)
     {
         Span<int> beforeLast = stackalloc int[LongestName + 1];

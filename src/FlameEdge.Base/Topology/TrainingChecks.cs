@@ -20,7 +20,7 @@ internal static class TrainingChecks
             Report(fields, "nesterov", "needs a momentum above 0; set momentum, such as 0.9, or remove it");
         }
 
-        if ((isWhole || fields["loss"] is not null) && training.Loss != LossKind.Huber)
+        if ((isWhole || fields["loss"] is not null) && training is not { Loss: LossKind.Huber, OwnLoss: null })
         {
             Report(fields, "huberDelta", "belongs to loss: huber; remove it");
         }

@@ -9,6 +9,9 @@ internal static class TrainingReader
     private static readonly string[] s_losses = ["cross-entropy", "binary-cross-entropy", "mean-squared", "huber"];
     private static readonly string[] s_optimizers = ["sgd", "adam", "adamw"];
 
+    /// <summary>The names of the built-in losses, in the order of <see cref="LossKind"/>.</summary>
+    public static IReadOnlyList<string> Losses => s_losses;
+
     /// <summary>The defaults for what a job predicts.</summary>
     public static TrainingSpec Of(PredictionKind kind)
     {
@@ -28,7 +31,7 @@ internal static class TrainingReader
     /// <param name="element">The element's name in messages.</param>
     /// <param name="problems">Receives faults.</param>
     /// <param name="isWhole">True if these are all settings. Then a setting without effect is reported.</param>
-    /// <param name="kinds">The program's custom engines; null for settings that were checked before.</param>
+    /// <param name="kinds">The program's custom engines and losses; null for settings that were checked before.</param>
     public static TrainingSpec Training(
         SpecMapping? node,
         TrainingSpec basis,
@@ -44,12 +47,16 @@ internal static class TrainingReader
         }
 
         var fields = new Fields(node, element, JobKeys.Training, problems);
+        var runtime = Runtime(fields, kinds);
+        var loss = Loss(fields, kinds);
+        var builtIn = Array.IndexOf(s_losses, loss);
         var training = new TrainingSpec
         {
-            Runtime = Runtime(fields, kinds) ?? basis.Runtime,
+            Runtime = runtime ?? basis.Runtime,
             PredictsNumbers = basis.PredictsNumbers,
             Predicts = basis.Predicts,
-            Loss = fields.OneOf("loss", s_losses) is { } loss ? (LossKind)Array.IndexOf(s_losses, loss) : basis.Loss,
+            Loss = builtIn >= 0 ? (LossKind)builtIn : basis.Loss,
+            OwnLoss = builtIn >= 0 ? null : loss ?? basis.OwnLoss,
             HuberDelta = fields.Number("huberDelta", value => value > 0, "a number above 0") ?? basis.HuberDelta,
             Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer
                 ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer)
@@ -88,6 +95,33 @@ internal static class TrainingReader
         : fields.Number("learningRateDecay", value => value is > 0 and <= 1, "cosine, or a factor above 0 and at most 1") is { } factor
             ? new(factor)
         : null;
+
+    private static string? Loss(Fields fields, KindCatalog? kinds)
+    {
+        string[] known = [.. s_losses, .. kinds?.Names(BuiltInKinds.Loss) ?? []];
+        if (
+            fields["loss"] is not SpecScalar { IsNull: false } word
+            || !SafeName.IsSafe(word.Text)
+            || known.Contains(word.Text)
+            || (kinds is not null && OwnLosses.LookalikeOf(word.Text) is not null)
+        )
+        {
+            return fields.OneOf("loss", known);
+        }
+
+        if (kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Loss, word, fields.Element, kinds, fields.Problems) is not null)
+        {
+            return word.Text;
+        }
+
+        fields.Report(
+            word,
+            "loss",
+            $"unknown loss '{word.Text}'; use {string.Join(", ", known)}{fields.Problems.Hint(word.Text, known)}, "
+                + $"or {OwnLosses.HowToRegister(word.Text)}"
+        );
+        return null;
+    }
 
     private static string? Runtime(Fields fields, KindCatalog? kinds) =>
         kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null

@@ -39,6 +39,15 @@ internal sealed record HostParts
             catalog.Kinds.Add("runtime", engine.Name, () => engine);
         }
 
+        // Job files can then name the losses, and an agent lists them for the controller.
+        foreach (var loss in engines.OfType<IOwnLosses>().SelectMany(static engine => engine.LossNames))
+        {
+            if (catalog.Kinds.IsFree(BuiltInKinds.Loss, loss))
+            {
+                catalog.Kinds.Add(BuiltInKinds.Loss, loss, () => loss);
+            }
+        }
+
         return new() { Roles = catalog, Engines = engines.Count > 0 ? engines : [new OnnxEngine()] };
     }
 }

@@ -186,6 +186,11 @@ public static class JobFingerprint
                 $"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|"
                     + $"{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}"
             );
+            if (training.OwnLoss is { } loss)
+            {
+                add($"ownLoss={loss}");
+            }
+
             if (training.LearningRateDecay is { } decay)
             {
                 add($"learningRateDecay={decay}");

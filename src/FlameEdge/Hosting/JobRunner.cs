@@ -44,6 +44,7 @@ public sealed class JobRunner(JobSetup setup)
 
         await CallerThread.LeaveAsync();
         var workers = Chosen();
+        WorkerLosses.Require(setup, workers);
         _hasFormerTensors = await ModelRules.HasFormerTensorsAsync(setup, cancellationToken);
         if (workers.Count == setup.Plan.Workers.Count)
         {

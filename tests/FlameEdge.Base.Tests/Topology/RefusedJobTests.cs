@@ -431,9 +431,9 @@ public class RefusedJobTests
             },
             {
                 "\"job\":",
-                "\"training\": { \"loss\": §\"hinge\" }, \"job\":",
-                "training: unknown loss 'hinge'",
-                "use cross-entropy, binary-cross-entropy"
+                "\"training\": { \"loss\": §\"hubre\" }, \"job\":",
+                "training: unknown loss 'hubre'",
+                "use cross-entropy, binary-cross-entropy, mean-squared, huber (did you mean 'huber'?)"
             },
             {
                 "\"job\":",

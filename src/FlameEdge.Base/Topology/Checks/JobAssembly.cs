@@ -54,6 +54,7 @@ internal static class JobAssembly
         var job = Build(graph);
         TopicChecks.Check(graph, job);
         RepeatChecks.Check(graph, job);
+        OwnLossChecks.Check(graph, job);
         if (programs is not null)
         {
             KindChecks.Check(job, rolesHere, problems);

@@ -12,7 +12,10 @@ internal static class KindChecks
     {
         foreach (var role in job.Graph.Roles.Where(role => rolesHere?.Contains(role.Name) != false))
         {
-            foreach (var kind in job.OwnKindsOf(role).Where(static kind => kind is { Create: null, Family: not BuiltInKinds.Trainer }))
+            foreach (
+                var kind in job.OwnKindsOf(role)
+                    .Where(static kind => kind is { Create: null, Family: not (BuiltInKinds.Trainer or BuiltInKinds.Loss) })
+            )
             {
                 problems.Add(
                     kind.Settings.Position,

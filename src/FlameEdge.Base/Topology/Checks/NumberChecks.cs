@@ -71,6 +71,7 @@ internal static class NumberChecks
     private static string? ProblemOf(TrainingSpec training) =>
         (training.Predicts, training.Loss) switch
         {
+            _ when training.OwnLoss is not null => null,
             (PredictionKind.Classes, LossKind.BinaryCrossEntropy) => null,
             (PredictionKind.Classes, _) => "its loss is binary-cross-entropy; remove loss",
             (_, LossKind.CrossEntropy or LossKind.BinaryCrossEntropy) =>

@@ -66,6 +66,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return ModuleFile.Support;
         }
 
+        if (OwnLosses.Has(job))
+        {
+            yield return OwnLosses.Support;
+        }
+
         if (SampleJobs.Has(job))
         {
             yield return SampleJobs.Support;

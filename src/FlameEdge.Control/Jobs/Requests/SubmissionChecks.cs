@@ -54,9 +54,10 @@ internal static class SubmissionChecks
                         kinds.Where(id => id.StartsWith($"{family}/", StringComparison.Ordinal)).Select(id => id[(family.Length + 1)..])
                     ),
             ];
+            var remedy = family == BuiltInKinds.Loss ? $". Use one of these, or {OwnLosses.HowToRegister(kind)}" : "";
             return names.Length == 0
                 ? $"no agent has the {title}; a gateway's owner names its command under 'trainers' in the agent's configuration"
-                : $"no agent has the {title}; known are {string.Join(", ", names)}{problems.Hint(kind, names)}";
+                : $"no agent has the {title}; known are {string.Join(", ", names)}{problems.Hint(kind, names)}{remedy}";
         }
 
         if (job.Graph.Channels.FirstOrDefault(job.IsInMemory) is { } channel)

@@ -104,6 +104,7 @@ public sealed partial class FleetAgent : IDisposable
                 SampleJobs.Support,
                 PatchJobs.Support,
                 OwnModel.Support,
+                OwnLosses.Support,
                 PictureJobs.Support,
                 PictureJobs.AutoencoderSupport,
                 DescribedFile.Support,
