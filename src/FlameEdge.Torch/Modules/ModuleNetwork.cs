@@ -11,9 +11,10 @@ internal static class ModuleNetwork
 
     /// <param name="maySpare">True if the module may have more outputs than there are classes.</param>
     /// <exception cref="ModelMismatchException">The module does not take such samples or does not give one logit per class.</exception>
+    /// <exception cref="UserCodeException">The code that creates the module has failed.</exception>
     public static Network Of(ModelSpec spec, ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount, bool maySpare)
     {
-        var module = Fresh(create, sampleShape, classCount, FrozenSeed);
+        var module = Fresh(spec, create, sampleShape, classCount, FrozenSeed);
         Network? network = null;
         try
         {
@@ -24,6 +25,7 @@ internal static class ModuleNetwork
             )
             {
                 MayDraw = true,
+                OwnName = NameOf(spec),
                 SpareOutputs = outputs - classCount,
             };
             return network;
@@ -37,11 +39,33 @@ internal static class ModuleNetwork
         }
     }
 
-    private static nn.Module<Tensor, Tensor> Fresh(ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount, ulong seed)
+    /// <summary>Creates a module whose initial values come from <paramref name="seed"/>.</summary>
+    /// <exception cref="UserCodeException">The code that creates the module has failed.</exception>
+    public static nn.Module<Tensor, Tensor> Fresh(
+        ModelSpec spec,
+        ModuleFactory create,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        ulong seed
+    )
     {
         using var turn = SharedGenerator.Seed(seed);
-        return create(sampleShape, classCount);
+        try
+        {
+            return create(sampleShape, classCount)
+                ?? throw UserFaults.Unusable(
+                    UserFaults.Module,
+                    NameOf(spec),
+                    "is null; return a new module from the code given to AddModule"
+                );
+        }
+        catch (Exception error) when (UserFaults.IsWrapped(error))
+        {
+            throw UserFaults.Failed(UserFaults.Module, NameOf(spec), "at its creation", error);
+        }
     }
+
+    private static string NameOf(ModelSpec spec) => spec.Module ?? spec.Kind;
 
     // A module draws its initial values when it is created. So this creates a second module and copies its values.
     private static void Draw(
@@ -53,7 +77,7 @@ internal static class ModuleNetwork
         Span<float> values
     )
     {
-        using var other = Fresh(create, sampleShape, classCount, seed);
+        using var other = Fresh(spec, create, sampleShape, classCount, seed);
         using var tensors = FlatTensors.Of(other, spec);
         tensors.Values.CopyTo(values);
     }
@@ -66,6 +90,7 @@ internal static class ModuleNetwork
         bool maySpare
     )
     {
+        using var turn = SharedGenerator.Seed(FrozenSeed);
         using var _ = no_grad();
         using var scope = NewDisposeScope();
         module.eval();
@@ -82,6 +107,7 @@ internal static class ModuleNetwork
             );
         }
 
+        logits = ModuleOutput.Require(NameOf(spec), logits);
         if (logits.shape is not [1, var outputs] || outputs < classCount || (outputs > classCount && !maySpare))
         {
             throw new ModelMismatchException(

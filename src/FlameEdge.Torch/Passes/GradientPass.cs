@@ -78,7 +78,16 @@ internal sealed class GradientPass : IGradientPass
 
         var seed = zeros(logits.shape);
         logitGradients.CopyTo(ValuesOf(seed));
-        logits.backward([seed], retain_graph: true);
+        _network.RequireGradient(logits);
+        try
+        {
+            logits.backward([seed], retain_graph: true);
+        }
+        catch (Exception error) when (UserFaults.IsWrapped(error) && _network.OwnName is { } module)
+        {
+            throw UserFaults.Failed(UserFaults.Module, module, "in the backward pass", error);
+        }
+
         for (var tap = 0; tap < _gradients.Length; tap++)
         {
             _gradientCopies[tap].Outdate();

@@ -41,8 +41,15 @@ internal static class Taps
         using var _ = no_grad();
         using var scope = NewDisposeScope();
         network.Module.eval();
-        network.Module.call(zeros(network.BatchShape(1)));
-        hooks.ForEach(hook => hook.remove());
+        try
+        {
+            network.LogitsOf(zeros(network.BatchShape(1)));
+        }
+        finally
+        {
+            hooks.ForEach(hook => hook.remove());
+        }
+
         return [.. points.DistinctBy(point => point.Name)];
     }
 

@@ -12,7 +12,11 @@ internal sealed class BatchFeed : IDisposable
     private readonly (Tensor Samples, Tensor Labels) _full;
     private readonly (Tensor Samples, Tensor Labels)? _rest;
 
-    public BatchFeed(Network network, Dataset data, int? batchSize)
+    /// <param name="network">Gives the shape of a batch.</param>
+    /// <param name="data">The rows.</param>
+    /// <param name="batchSize">Rows of a batch; null for all.</param>
+    /// <param name="needsTwoRows">True to fill up a last batch of one row with rows of the batch before it.</param>
+    public BatchFeed(Network network, Dataset data, int? batchSize, bool needsTwoRows)
     {
         Data = data;
         _order = new BatchOrder(data.Count, batchSize);
@@ -20,7 +24,8 @@ internal sealed class BatchFeed : IDisposable
             zeros(network.BatchShape(_order.Size)),
             data.HasNumbers ? zeros([_order.Size, data.ClassCount]) : zeros([_order.Size], ScalarType.Int64)
         );
-        _rest = _order.Rest > 0 ? (_full.Samples.narrow(0, 0, _order.Rest), _full.Labels.narrow(0, 0, _order.Rest)) : null;
+        var hasRest = _order.Rest > (needsTwoRows ? 1 : 0);
+        _rest = hasRest ? (_full.Samples.narrow(0, 0, _order.Rest), _full.Labels.narrow(0, 0, _order.Rest)) : null;
         if (_order.IsWhole)
         {
             Gather(_order.Next());
@@ -47,7 +52,9 @@ internal sealed class BatchFeed : IDisposable
 
         var rows = _order.Next();
         Gather(rows);
-        return rows.Length == _order.Size ? _full : _rest!.Value; // A shorter batch is the last one, and _rest holds its tensors.
+
+        // A shorter batch is the last one. Behind its rows, the buffers still hold those of the batch before it.
+        return rows.Length == _order.Size ? _full : _rest ?? _full;
     }
 
     public void Dispose()
