@@ -57,6 +57,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   many-sites COUNT directory|alone             messages of a Canoe job (docs/reports/scale.md)
 //   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
+//   own-loss [TURNS]                             a training step with an own loss beside a plain TorchSharp loop (docs/performance.md)
 //   predicting [TURNS]                           one prediction beside a bare session of ONNX Runtime (docs/performance.md)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
 //   reading loader|library FILE                  one of their processes
@@ -110,6 +111,8 @@ static async Task<int?> SpeedAsync(string[] args)
             int[] sizes = rest is [] ? [1000, 2000, 10_000] : [.. rest.Select(count => Number([count], 0, 0))];
             await ControllerFigures.RunAsync(Console.Out, sizes);
             return 0;
+        case ["own-loss", .. var rest]:
+            return OwnLossSpeed.Run(Console.Out, Number(rest, 0, 101)) ? 0 : 1;
         case ["predicting", .. var rest]:
             return await PredictionSpeed.RunAsync(Console.Out, Number(rest, 0, 301)) ? 0 : 1;
         case ["tree-speed", .. var rest]:
