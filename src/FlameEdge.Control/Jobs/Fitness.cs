@@ -49,9 +49,7 @@ public static class Fitness
                 ? $"batch: needs {batch}, at most {limits.LargestBatch}"
                 : null,
             agent.Programs.Contains(role.Program) ? null : $"program: needs {role.Program}, has {string.Join(", ", agent.Programs)}",
-            .. wanted
-                .Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true)
-                .Select(kind => $"{(kind.Family == BuiltInKinds.Trainer ? "trainers" : "program")}: needs the {kind.Title}"),
+            .. wanted.Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true).Select(OfKind),
             .. needs.Labels.Select(label =>
                 agent.Labels.GetValueOrDefault(label.Key) == label.Value
                     ? null
@@ -65,6 +63,14 @@ public static class Fitness
     /// Why an agent cannot hold a model file; null if it can. Opening the file loads at least one whole copy into memory.
     /// </summary>
     internal static string? ShortfallOfFile(long bytes, AgentBirth agent) => OfModel(bytes, MemoryOf(agent));
+
+    private static string OfKind(OwnKind kind) =>
+        kind.Family switch
+        {
+            BuiltInKinds.Trainer => $"trainers: needs the {kind.Title}",
+            BuiltInKinds.Loss => $"program: needs the {kind.Title} (register it with TorchEngine.AddLoss)",
+            _ => $"program: needs the {kind.Title}",
+        };
 
     private static string? OfModel(long least, long available) =>
         least > available

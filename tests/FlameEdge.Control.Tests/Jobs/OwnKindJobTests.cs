@@ -84,6 +84,33 @@ public class OwnKindJobTests
         Assert.Contains("runtime: needs torch, has onnx", fleet.Status().Reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_own_loss_waits_for_agents_that_have_it_and_an_unknown_one_is_refused()
+    {
+        var older = ScriptedFleet.Birth("a", "d-0") with { Supports = [KindCatalog.Support] };
+        var able = older with { Supports = [KindCatalog.Support, OwnLosses.Support], Kinds = ["loss/focal"] };
+        var fleet = new ScriptedFleet()
+            .Up(older)
+            .Up(ScriptedFleet.Birth("b", "d-1") with { Supports = able.Supports, Kinds = able.Kinds })
+            .Review();
+
+        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", more: ""","training":{"loss":"focal"}"""));
+        fleet.Review();
+        Assert.Equal(JobPhase.Waiting, fleet.Status().State);
+        Assert.Contains("needs the loss 'focal' (register it with TorchEngine.AddLoss)", fleet.Status().Reason, StringComparison.Ordinal);
+        Assert.Empty(fleet.WorkersOf("a"));
+
+        var ready = new ScriptedFleet().Up(able).Review();
+        ready.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", more: ""","training":{"loss":"focal"}"""));
+        ready.Review();
+        Assert.Equal(JobPhase.Deploying, ready.Status().State);
+
+        var mistaken = new ScriptedFleet().Up(able).Review();
+        mistaken.Wish("demo", ScriptedFleet.Job(more: ""","training":{"loss":"focl"}"""));
+        mistaken.Review();
+        Assert.Matches("no agent has the loss 'focl'.*did you mean 'focal'.*AddLoss", mistaken.Status().Refusal);
+    }
+
     private static ScriptedFleet Fleet()
     {
         var a = ScriptedFleet.Birth("a", "d-0");
