@@ -16,7 +16,7 @@ public sealed class ModelDisposalTests(LearnedPresses learned) : IClassFixture<L
     [Fact]
     public void A_disposed_model_refuses_calls_and_still_describes_itself()
     {
-        var model = FlameEdgeModel.Of(File.ReadAllBytes(ModelFile), "the model", "presses@3fa1c0de");
+        var model = FlameEdgeModel.Of(File.ReadAllBytes(ModelFile), "the model", "presses@3fa1c0de", []);
 
         model.Dispose();
         model.Dispose();
@@ -107,7 +107,7 @@ public sealed class ModelDisposalTests(LearnedPresses learned) : IClassFixture<L
     [Fact]
     public void A_disposed_result_opens_no_model()
     {
-        var result = new FlameEdgeResult(learned.Result.Folder, isTemporary: false, learned.Result.Record, note: null);
+        var result = new FlameEdgeResult(learned.Result.Folder, isTemporary: false, learned.Result.Record, note: null, "model.onnx", []);
         var model = result.Model;
 
         result.Dispose();
