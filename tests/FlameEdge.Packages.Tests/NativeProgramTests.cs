@@ -56,6 +56,36 @@ public sealed class NativeProgramTests(PackedFolder packed) : IDisposable
         Console.WriteLine($"alarm {(await alarm).Text}");
         await host.StopAsync();
 
+        File.WriteAllText(Path.Combine(AppContext.BaseDirectory, "talk.yaml"), @"
+        job: talk
+        topology:
+          roles: [{ name: press, program: reporter }, { name: office, program: collector }]
+          channels: [{ name: wear, pair: [press, office], funcTags: { press: [tell], office: [listen] } }]");
+        var options = new FlameEdgeJobOptions();
+        options.Roles.AddMessageTypes(OwnJson.Default).Add("reporter", async (context, token) =>
+        {
+            var channel = context.MessagesOf("tell");
+            await channel.SendAsync(new Older.Report(Condition.Good), token);
+            await channel.SendAsync(new Older.Tools(null), token);
+            await channel.SendAsync(new Report(Condition.Worn, [1.5, 2]) { Hours = 7 }, token);
+            await channel.SendAsync(new Tools([new Reading(4)]), token);
+        });
+        options.Roles.Add("collector", async (context, token) =>
+        {
+            var channel = context.MessagesOf("listen");
+            var report = (await channel.ReceiveAsync<Report>(token).SingleAsync(token)).Message;
+            var tools = (await channel.ReceiveAsync<Tools>(token).SingleAsync(token)).Message;
+            Console.WriteLine($"received {report.State} {report.Levels.Sum()} {report.Hours} {report.Limit} {tools.All[0].wear}");
+            Console.WriteLine($"dropped {channel.Dropped}");
+        });
+        using var talk = await FlameEdgeJob.RunAsync(Path.Combine(AppContext.BaseDirectory, "talk.yaml"), options);
+
+        #nullable enable
+        record Report(Condition State, double[] Levels, [property: JsonIgnore] int Limit = 5) { public int? Hours { get; init; } }
+        record Tools(Reading[] All);
+        static class Older { public record struct Report(Condition State); public record Tools(string? All); }
+        [JsonSerializable(typeof(Tools))] partial class OwnJson : JsonSerializerContext;
+        #nullable restore
         enum Condition { Good, Worn }
         record Entry([property: JsonPropertyName("wear")] double Wear, string Note, Condition State);
         readonly record struct Reading(float wear);
@@ -67,7 +97,7 @@ public sealed class NativeProgramTests(PackedFolder packed) : IDisposable
 
     // The native compiler needs minutes: ./test long packages has this done.
     [Fact(Explicit = true)]
-    public async Task Records_are_learned_predicted_and_watched()
+    public async Task Records_are_learned_predicted_watched_and_sent()
     {
         _user.Write("native/native.csproj", Project);
         _user.Write("native/Program.cs", Program);
@@ -85,5 +115,6 @@ public sealed class NativeProgramTests(PackedFolder packed) : IDisposable
 
         Assert.Contains("predicted Worn from wear\n", output, StringComparison.Ordinal);
         Assert.Contains("alarm wear is 4, above the limit of 3", output, StringComparison.Ordinal);
+        Assert.Contains("received Worn 3.5 7 5 4\ndropped 2\n", output, StringComparison.Ordinal);
     }
 }

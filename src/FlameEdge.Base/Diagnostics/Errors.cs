@@ -109,4 +109,7 @@ public sealed class JobFailedException(string message, Exception? inner = null) 
 {
     /// <summary>True if a worker that this one depends on did not connect in time.</summary>
     public bool IsTimeout { get; init; }
+
+    /// <summary>True if messages between the user's own roles are missing. The end of the job does not excuse that.</summary>
+    internal bool LacksMessages { get; init; }
 }

@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
+using FlameEdge.Tasklets.Messages;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
@@ -15,10 +17,34 @@ public sealed class RoleCatalog : IKindOwner
     /// <summary>Names of the programs, sorted.</summary>
     public IReadOnlySet<string> Names => new SortedSet<string>(_factories.Keys, StringComparer.Ordinal);
 
+    /// <summary>How the messages of the user's roles are written and read.</summary>
+    internal MessageForms Forms { get; private set; } = new([]);
+
     /// <summary>Adds a program. One with the same name is replaced.</summary>
     public RoleCatalog Add(string name, Func<RoleContext, IRole> factory)
     {
         _factories[name] = factory;
+        return this;
+    }
+
+    /// <summary>Adds a program that is one method. One with the same name is replaced.</summary>
+    /// <param name="name">The name for <c>program:</c> in a job file.</param>
+    /// <param name="run">
+    /// Runs once for each worker, which ends with it. It reaches other roles of yours with <see cref="RoleContext.MessagesOf"/>.
+    /// </param>
+    public RoleCatalog Add(string name, Func<RoleContext, CancellationToken, Task> run)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentNullException.ThrowIfNull(run);
+        return Add(name, context => new MethodRole(name, context, run));
+    }
+
+    /// <summary>Adds generated JSON code for messages that contain other records. Only a trimmed or native program needs it.</summary>
+    /// <param name="types">A context that lists the types of these messages.</param>
+    public RoleCatalog AddMessageTypes(JsonSerializerContext types)
+    {
+        ArgumentNullException.ThrowIfNull(types);
+        Forms = Forms.With(types);
         return this;
     }
 

@@ -6,6 +6,7 @@ using FlameEdge.Models.Loops;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.State;
+using FlameEdge.Tasklets.Messages;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -118,6 +119,9 @@ public sealed record RoleContext
     /// <inheritdoc cref="ModelSpec.HasFormerTensors"/>
     internal bool HasFormerTensors { get; init; }
 
+    /// <summary>The channels that carry the role's own records; null if no <c>JobRunner</c> runs the role.</summary>
+    internal MessageChannels? Messages { get; init; }
+
     /// <summary>The job.</summary>
     public JobSpec Job => Plan.Job;
 
@@ -126,15 +130,24 @@ public sealed record RoleContext
 
     /// <summary>The channel on which this role has the function tag.</summary>
     /// <exception cref="TopologyException">No channel, or several, carry the tag for this role.</exception>
+    /// <exception cref="InvalidOperationException">The channel carries records: see <see cref="MessagesOf"/>.</exception>
     public IChannel ChannelOf(string tag)
     {
-        ChannelSpec[] tagged = [.. Job.Graph.Channels.Where(channel => channel.Has(Worker.Role, tag))];
-        return tagged is [var only]
-            ? Channels[only.Name]
-            : throw new TopologyException(
-                $"role '{Worker.Role}' needs exactly one channel with the function tag '{tag}', the job has {tagged.Length}"
-            );
+        var channel = Tagged(tag);
+        return Messages?.Has(channel) == true
+            ? throw new InvalidOperationException(
+                $"Channel '{channel.Endpoint.Channel}' carries records. Use MessagesOf(\"{tag}\"), or send bytes from a class with IRole"
+            )
+            : channel;
     }
+
+    /// <summary>Joins the channel on which this role has the function tag, to send and receive records of your own.</summary>
+    /// <returns>The same object at each call. The role at the other end must use this method too.</returns>
+    /// <exception cref="TopologyException">No channel, or several, carry the tag for this role. Or a built-in role is its peer.</exception>
+    /// <exception cref="InvalidOperationException">This context does not come from a running job.</exception>
+    public MessageChannel MessagesOf(string tag) =>
+        Messages?.Open(Tagged(tag))
+        ?? throw new InvalidOperationException("Only a running job carries messages. Run the role with FlameEdgeJob or JobRunner");
 
     /// <summary>The channel on which this role has the function tag; null if there is none.</summary>
     internal IChannel? FindChannel(string tag) => Job.Graph.Channels.Any(channel => channel.Has(Worker.Role, tag)) ? ChannelOf(tag) : null;
@@ -150,4 +163,14 @@ public sealed record RoleContext
         (LatestPlan?.Invoke() ?? Plan).Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole);
 
     internal ChannelSpec SpecOf(IChannel channel) => Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel);
+
+    private IChannel Tagged(string tag)
+    {
+        ChannelSpec[] tagged = [.. Job.Graph.Channels.Where(channel => channel.Has(Worker.Role, tag))];
+        return tagged is [var only]
+            ? Channels[only.Name]
+            : throw new TopologyException(
+                $"role '{Worker.Role}' needs exactly one channel with the function tag '{tag}', the job has {tagged.Length}"
+            );
+    }
 }

@@ -74,7 +74,8 @@ public sealed class JobRunner(JobSetup setup)
                 await RunWorkerAsync(worker, compute, simulation, loops.Of(worker.Id), stopping.Token);
                 Interlocked.Add(ref tops, setup.Plan.IsTop(worker) ? -1 : 0);
             }
-            catch (JobFailedException late) when (late.IsTimeout && Volatile.Read(ref tops) == 0 && workers.Exists(setup.Plan.IsTop))
+            catch (JobFailedException late)
+                when (late is { IsTimeout: true, LacksMessages: false } && Volatile.Read(ref tops) == 0 && workers.Exists(setup.Plan.IsTop))
             {
                 // The job ended before this worker started. That happens on a busy machine when a job is resumed after its last round.
             }
@@ -213,8 +214,10 @@ public sealed class JobRunner(JobSetup setup)
     {
         try
         {
-            await using var role = setup.Roles.Create(context.Role.Program, context);
+            await using var messages = new MessageChannels(context, setup.Roles.Forms);
+            await using var role = setup.Roles.Create(context.Role.Program, context with { Messages = messages });
             await role.Compose().RunAsync(cancellationToken);
+            await messages.FinishAsync(cancellationToken);
         }
         catch (Exception error)
             when (error is not (FlameEdgeException or OutOfMemoryException)

@@ -18,6 +18,7 @@ public partial class FolderOrderTests
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared, Loops | Modules",
         ["Parameters"] = ". | Codecs, Tensors",
+        ["Tasklets"] = "Messages | .",
         ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =

@@ -8,8 +8,11 @@ internal static class DatasetChecks
     public static void Check(GraphIndex graph)
     {
         var job = graph.Job;
-        // A stored stream provides the rows of all its sites.
-        if (job.Canoe.Stream is null && job.Roles.Count > 0 && job.Roles.TrueForAll(role => !role.IsDataConsumer))
+        var isOwn = job.Roles.TrueForAll(static role => role.Program is { } program && !Programs.BuiltIn.Contains(program.Value));
+
+        // A stored stream provides the rows of all its sites. A job of the user's own programs may need no rows.
+        var needsRows = job.Canoe.Stream is null && !(isOwn && job.Datasets.Count == 0);
+        if (needsRows && job.Roles.Count > 0 && job.Roles.TrueForAll(role => !role.IsDataConsumer))
         {
             graph.Problems.Add(job.Root, "no role consumes data; set isDataConsumer: true on the one that learns");
         }

@@ -1,0 +1,10 @@
+using System.Text.Json.Serialization;
+
+namespace FlameEdge.Tasklets.Messages;
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(MessageHead))]
+internal sealed partial class HeadJson : JsonSerializerContext;
