@@ -12,6 +12,7 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
         "docs/csharp-hosting.md",
         "docs/csharp-kinds.md",
         "docs/csharp-readings.md",
+        "docs/csharp-roles.md",
         "docs/predict.md",
     ];
     private readonly UserFolder _user = new(packed.Path);
