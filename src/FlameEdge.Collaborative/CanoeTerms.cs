@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Significance;
 using FlameEdge.Topology;
@@ -5,6 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative;
 
 /// <summary>Turns a job's <c>canoe</c> section into settings. The job's own values override those of the preset.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class CanoeTerms
 {
     // A live site replays only recent rows of a class, because its data change with the seasons.

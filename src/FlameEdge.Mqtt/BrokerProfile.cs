@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
@@ -7,6 +8,7 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>The limits and features of a broker, to which connections adapt.</summary>
 /// <remarks>For keys that the file omits, the broker is assumed to follow the MQTT standard.</remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BrokerProfile
 {
     // A profile is written by a tool and read whole. A larger file is rejected.

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx;
 
 /// <summary>Merges an ONNX model and its external data file into one file.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ModelInOneFile
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Graphs;
 using Google.Protobuf;
@@ -5,6 +6,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx;
 
 /// <summary>Makes a plain model for inference from an ONNX file.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PlainModel
 {
     /// <summary>

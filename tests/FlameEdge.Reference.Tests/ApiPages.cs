@@ -15,6 +15,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Onnx;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
+using FlameEdge.Tasklets.Messages;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -53,6 +54,7 @@ internal static class ApiPages
             "write a role of your own",
             [typeof(RoleCatalog), typeof(IRole), typeof(RoleContext), typeof(Step), typeof(Chain), typeof(SynchronousTrainer)]
         ),
+        ("send records between your roles", [typeof(MessageChannel)]),
         ("bring rows of your own", [typeof(Dataset), typeof(IBatchSource)]),
         ("train with a loop of your own", [typeof(OwnTrainer), typeof(TrainerSite), typeof(TrainerRound), typeof(IWeights)]),
         ("train with an engine of your own", [typeof(IEngine), typeof(ITrainer)]),
@@ -76,9 +78,13 @@ internal static class ApiPages
     /// <summary>The parts of the core: its namespaces with all below them.</summary>
     public static IReadOnlyList<string> CoreParts { get; } = [.. Namespaces(Core).Select(static group => PartOf(group.Key)).Distinct()];
 
-    private static Assembly Core => typeof(JobRunner).Assembly;
+    /// <summary>The public types of all packages, without nested ones.</summary>
+    public static IEnumerable<Type> AllTypes => Packages.Values.SelectMany(TypesOf);
 
-    private static HashSet<Type> ForUsers { get; } = FindForUsers();
+    /// <summary>The types that guides, samples and templates use. The pages mark all others as infrastructure.</summary>
+    public static HashSet<Type> ForUsers { get; } = FindForUsers();
+
+    private static Assembly Core => typeof(JobRunner).Assembly;
 
     /// <summary>The start page.</summary>
     public static string WriteIndex()
@@ -166,7 +172,7 @@ internal static class ApiPages
 
     private static HashSet<Type> FindForUsers()
     {
-        var all = Packages.Values.SelectMany(TypesOf).ToLookup(NameOf, StringComparer.Ordinal);
+        var all = AllTypes.ToLookup(NameOf, StringComparer.Ordinal);
         var named = NamedTypes.Read().SelectMany(name => all[name]);
 
         // Guides reach results and extension methods without a type's name.

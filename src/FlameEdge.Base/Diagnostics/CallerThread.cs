@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Diagnostics;
 
 /// <summary>Keeps library code off the thread that called it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class CallerThread
 {
     /// <summary>

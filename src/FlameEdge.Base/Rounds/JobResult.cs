@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
@@ -88,4 +89,5 @@ public sealed record JobResult
 [JsonSerializable(typeof(IReadOnlyList<JobResult>))]
 [JsonSerializable(typeof(RoundResult))]
 [JsonSerializable(typeof(IReadOnlyList<WorkerVerdict>))]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class RoundsJson : JsonSerializerContext;

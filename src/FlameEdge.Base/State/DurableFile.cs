@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.ComponentModel;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -7,6 +8,7 @@ using Microsoft.Win32.SafeHandles;
 namespace FlameEdge.State;
 
 /// <summary>Writes files atomically and durably.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class DurableFile
 {
     /// <summary>Called before a file or folder is flushed. A test of power cuts learns from it what the disk is sure to have.</summary>

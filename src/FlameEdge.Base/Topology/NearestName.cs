@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Finds the known name that is closest to a misspelled one.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NearestName
 {
     private const int MaxCandidates = 10_000;

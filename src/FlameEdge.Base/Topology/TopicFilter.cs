@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Topology;
 
 /// <summary>Checks and matches MQTT topic filters.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class TopicFilter
 {
     /// <summary>The maximum length of a filter. Brokers accept more, but sensible topics need less.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Bench;
@@ -30,4 +31,5 @@ internal static class Bootstrap
 }
 
 /// <summary>A range from a lower to an upper value.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Interval(double Low, double High);

@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>Trains and measures a network with one output on positive and negative rows, with logistic loss.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class BinaryTraining
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
@@ -6,6 +7,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// The line search of boosting. It weights the stages of a class by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1,
 /// our design).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LineSearch
 {
     private const double SlopeStrength = 4;

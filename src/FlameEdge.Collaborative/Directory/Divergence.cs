@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>How different two distributions over classes are.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Divergence
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Directory;
@@ -6,6 +7,7 @@ namespace FlameEdge.Collaborative.Directory;
 /// Calculates the trust in each helper as the mean of a Beta distribution over accepted and refused packets. Other sites' verdicts count
 /// half (our design).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TrustLedger(string owner)
 {
     private const double OthersWeight = 0.5;

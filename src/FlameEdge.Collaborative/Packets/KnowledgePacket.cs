@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>A helper's packet, with specialists for one or more classes and their origin.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record KnowledgePacket
 {
     /// <summary>The default lifetime of knowledge, in seconds.</summary>

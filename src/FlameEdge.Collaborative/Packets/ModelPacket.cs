@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -7,6 +8,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="InputContract">Hash of features, their order, shape and normalisation.</param>
 /// <param name="LabelIds">Hashes of the labels' names, one per logit.</param>
 /// <param name="Layers">All layers, from samples to logits.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ModelPacket(ulong ModelHash, ulong InputContract, IReadOnlyList<ulong> LabelIds, IReadOnlyList<QuantizedLayer> Layers)
 {
     /// <summary>Quantizes a model.</summary>

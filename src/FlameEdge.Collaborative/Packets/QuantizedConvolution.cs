@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -6,6 +7,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="Units">Which channels of the helper's layer were kept.</param>
 /// <param name="Shape">The geometry. Its input channels are those that were kept of the previous layer.</param>
 /// <param name="Layer">Weights [channels, channels in · window²].</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, QuantizedLayer Layer)
 {
     /// <summary>Quantizes <paramref name="layer"/> of a front with these parameters.</summary>

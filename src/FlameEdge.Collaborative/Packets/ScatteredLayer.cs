@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -5,6 +6,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <summary>A specialist's layer in which single weights were kept, at any position. All other weights are zero.</summary>
 /// <param name="Inputs">The number of inputs of each unit.</param>
 /// <param name="Values">Weights [units, inputs] and then biases [units].</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScatteredLayer(int Inputs, SparseValues Values)
 {
     /// <summary>Number of units.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
@@ -10,6 +11,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// ŷ = f + Σ g (v − f) / max(1, Σ g), g = σ(s). A specialist decides inside its region, and specialists share the result between regions.
 /// Elsewhere the network decides alone. Not thread-safe.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RegionEnsemble(ISiteModel model)
 {
     private readonly List<RegionStage> _stages = [];

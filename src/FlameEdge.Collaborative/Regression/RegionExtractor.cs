@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -10,6 +11,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// Extracts a specialist for one region from a network that predicts a number. It keeps the significant units and adds a score for the
 /// region (our design).
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RegionExtractor(ExtractionSettings settings)
 {
     private const int BatchRows = 32;

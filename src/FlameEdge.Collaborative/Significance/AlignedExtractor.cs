@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -8,6 +9,7 @@ namespace FlameEdge.Collaborative.Significance;
 /// Extracts a class's output row, and the most significant changes of hidden weights since a common ancestor (§4.7, our design). Target and
 /// helper must have begun as the same network.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlignedExtractor
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Snapshots;
@@ -10,6 +11,7 @@ namespace FlameEdge.Collaborative;
 /// </summary>
 /// <remarks>Not thread-safe. Memory: up to capacity · classes · features floats.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985, algorithm R</seealso>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ExampleStore : IRemembered
 {
     private readonly List<float[]>[] _rows;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Topology;
 
@@ -7,6 +8,7 @@ namespace FlameEdge.Control.Content;
 /// Creates the endpoints of a job's <c>spec</c> channel. The controller's end meets one worker per agent, and an agent's end meets the
 /// controller. An operator who submits files uses an agent's end.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ContentEndpoint
 {
     /// <summary>The channel's name. It is reserved, so a job cannot use it for a channel of its own.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
+using System.ComponentModel;
 using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -15,6 +16,7 @@ namespace FlameEdge.Control.Content;
 /// Exchanges content by its hash over a <c>spec</c> channel. Each side serves what it has and fetches what it lacks, and both can send
 /// small notes. Thread-safe.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ContentExchange : IAsyncDisposable
 {
     private const MessageKind Ask = (MessageKind)16;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Diagnostics;
 
@@ -7,6 +8,7 @@ namespace FlameEdge.Control.Fleet;
 /// Times of day such as <c>22:00-06:00</c>. A window includes its start and excludes its end, and crosses midnight if the end is earlier. A
 /// window that ends at its start never opens.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DailyWindows
 {
     private const int DayMinutes = 24 * 60;

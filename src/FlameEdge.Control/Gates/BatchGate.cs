@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -7,6 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// the memory limit applies to it.
 /// </summary>
 /// <param name="largest">The maximum number of samples in a training step.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BatchGate(int largest) : IWorkGate
 {
     /// <inheritdoc/>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using FlameEdge.State;
@@ -8,6 +9,7 @@ namespace FlameEdge.Control.Gates;
 /// <remarks>
 /// Thread-safe. The count is saved only on request, so a kill loses the bytes since then. Setting the clock back does not reset the count.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ByteBudget
 {
     private const string Collection = "budget";

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -6,6 +7,7 @@ namespace FlameEdge.Control.Gates;
 /// A check on an agent that may hold work back, such as a limit, training window, temperature or budget. It runs before a worker starts,
 /// and every few seconds while the worker runs.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IWorkGate
 {
     /// <summary>Returns the reason why the worker may not run now, or null if it may.</summary>
@@ -15,6 +17,7 @@ public interface IWorkGate
 /// <summary>Why a worker may not run.</summary>
 /// <param name="Reason">A text for people, with the limit and the figure.</param>
 /// <param name="IsForGood">True if waiting does not help; false if the hold is temporary.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WorkHold(string Reason, bool IsForGood)
 {
     /// <summary>The room that the worker lacks; null if it waits for something else.</summary>

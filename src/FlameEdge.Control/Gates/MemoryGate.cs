@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Models.Declared;
@@ -11,6 +12,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="limitBytes">Memory of the process with all its workers.</param>
 /// <param name="sources">The system folders and the running workers.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 {
     /// <summary>The prefix of this gate's reasons.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -8,6 +9,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="leastPercent">The minimum charge at which work runs.</param>
 /// <param name="sources">The system folder that contains <c>class/power_supply/*</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Topology;
 
@@ -8,6 +9,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="limitCelsius">Degrees Celsius.</param>
 /// <param name="sources">The system folder that contains <c>class/thermal/thermal_zone*/temp</c>, in thousandths of a degree.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWorkGate
 {
     private const double HysteresisCelsius = 5;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -7,6 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// the accepted workers within that limit.
 /// </summary>
 /// <param name="threads">The number of threads for learning; at least 1.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ThreadGate(int threads) : IWorkGate
 {
     /// <inheritdoc/>

@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Gates;
 
 /// <summary>The gates that keep an agent to its limits.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class WorkGates
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
@@ -8,6 +9,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>
 /// Checks whether an agent can run a role's workers. The controller checks before it places a worker, the agent before it starts one.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Fitness
 {
     /// <summary>

@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Replaces a job's patterns with the datasets that agents have on board, as a controller does.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PatternFilling
 {
     /// <summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 
 namespace FlameEdge.Control.Profiles;
@@ -7,6 +8,7 @@ namespace FlameEdge.Control.Profiles;
 /// The file is <c>firmware-profiles/CLASS/profile.json</c> with <c>"kind": "sensor"</c>. The firmware publishes its topics, an agent's
 /// <c>telemetry</c> collects them, and <c>flame-edge sensor simulate</c> simulates them.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SensorProfile
 {
     /// <summary>The <see cref="Kind"/> of every profile of this type.</summary>
@@ -64,6 +66,7 @@ public sealed record SensorProfile
 }
 
 /// <summary>A topic a sensor publishes.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SensorTopic
 {
     /// <summary>The placeholder for the device's name in a topic.</summary>
@@ -109,6 +112,7 @@ public sealed record SensorTopic
 /// <summary>A field of a message.</summary>
 /// <param name="Name">JSON path or column.</param>
 /// <param name="Unit">Its unit, such as <c>m/s2</c>.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SensorField(string Name, string Unit)
 {
     /// <summary>

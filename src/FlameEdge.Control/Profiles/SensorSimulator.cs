@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 using FlameEdge.Models;
@@ -10,6 +11,7 @@ namespace FlameEdge.Control.Profiles;
 /// state every few seconds, with a severity from slight to clear. With a label topic, the new state is published first. Amplitudes are
 /// those of acceleration in m/s², whatever the field's unit.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SensorSimulator
 {
     /// <summary>The states of the simulated machine.</summary>
@@ -169,4 +171,5 @@ public sealed class SensorSimulator
 /// <param name="Topic">Its topic.</param>
 /// <param name="Payload">Its text.</param>
 /// <param name="IsRetained">True for a state, which later subscribers must also receive.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SensorMessage(string Topic, byte[] Payload, bool IsRetained);

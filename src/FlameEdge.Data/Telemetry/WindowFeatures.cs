@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Data;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
@@ -6,6 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Models.Telemetry;
 
 /// <summary>Computes the features of a window: a few numbers per field.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class WindowFeatures
 {
     /// <summary>

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
@@ -5,6 +7,7 @@ namespace FlameEdge.Federated.Privacy;
 /// complement.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, section 4: values in Z_R</seealso>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MaskedRing
 {
     /// <param name="modulusBits">32 or 64.</param>

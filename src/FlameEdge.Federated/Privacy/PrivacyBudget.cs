@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -12,6 +13,7 @@ namespace FlameEdge.Federated.Privacy;
 /// With noise at the server, a round without a quorum releases no model and costs nothing. With noise at the clients, every round counts,
 /// because the updates were sent.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PrivacyBudget
 {
     private readonly PrivacySpec _spec;

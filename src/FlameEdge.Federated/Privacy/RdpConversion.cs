@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>The formula that converts a Rényi divergence to (ε, δ).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RdpConversion
 {
     /// <summary>

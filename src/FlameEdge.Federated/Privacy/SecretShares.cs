@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 
@@ -6,6 +7,7 @@ namespace FlameEdge.Federated.Privacy;
 /// <summary>One share of a secret.</summary>
 /// <param name="Index">The index of the share's holder, in 1..255.</param>
 /// <param name="Values">As many bytes as the secret has.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SecretShare(byte Index, byte[] Values);
 
 /// <summary>
@@ -13,6 +15,7 @@ public sealed record SecretShare(byte Index, byte[] Values);
 /// over the field of 256 elements.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/359168.359176">Shamir 1979</seealso>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class SecretShares
 {
     /// <summary>Cuts a secret into shares with indices 1..count.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -11,6 +12,7 @@ namespace FlameEdge.Federated.Ring;
 /// links, timeouts and repair. A member that fails midway leaves partial sums, so a repaired ring must start again from each member's own
 /// values. Not thread-safe.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RingMember
 {
     private readonly RingSchedule _schedule;

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
@@ -5,6 +7,7 @@ namespace FlameEdge.Federated.Ring;
 /// the flat values, not the tensors. Every member thus sends 2 (n − 1) / n of the model, regardless of its layers.
 /// </summary>
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RingSchedule
 {
     /// <param name="members">

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>
@@ -6,6 +8,7 @@ namespace FlameEdge.Federated.Sampling;
 /// happens.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithms 2 (loss threshold), 3 (ratios) and 4 (deadline)</seealso>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FedBalancerControl
 {
     private readonly FedBalancerSettings _settings;

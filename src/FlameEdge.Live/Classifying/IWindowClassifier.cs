@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Live.Classifying;
 
 /// <summary>A model that names the class of a window. Not thread-safe.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IWindowClassifier : IDisposable
 {
     /// <summary>The classes that it knows.</summary>
@@ -25,4 +28,5 @@ public interface IWindowClassifier : IDisposable
 /// <param name="values">The names of a window's values.</param>
 /// <param name="classes">The classes of the dataset, for a model that does not name its own.</param>
 /// <exception cref="Diagnostics.ModelMismatchException">The bytes are not a model, or the model takes other values.</exception>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public delegate IWindowClassifier OpenClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes);

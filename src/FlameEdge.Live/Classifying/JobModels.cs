@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -12,6 +13,7 @@ namespace FlameEdge.Live.Classifying;
 /// them. Thread-safe.
 /// </summary>
 /// <param name="state">The store for the models.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class JobModels(IStateStore state)
 {
     private const string Collection = "live_models";

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Journal;
@@ -9,6 +10,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Live;
 
 /// <summary>The services that monitors need from their agent.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MonitorHost
 {
     /// <summary>The agent that runs the monitors.</summary>

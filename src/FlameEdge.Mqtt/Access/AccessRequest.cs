@@ -1,9 +1,11 @@
 using System.Collections.ObjectModel;
+using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>The members of a fleet that need rights at a broker, and their jobs.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AccessRequest
 {
     /// <summary>The first level of every topic.</summary>

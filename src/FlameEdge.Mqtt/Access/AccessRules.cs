@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
@@ -7,6 +8,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Makes the list of rights that agents, controllers, operators, people and sensors need, and no others.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AccessRules
 {
     private static readonly string[] s_agentNotices = ["alive", "birth", "state", "metrics", "event"];

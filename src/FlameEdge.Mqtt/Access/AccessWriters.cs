@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>The broker products for which rights can be written.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AccessWriters
 {
     /// <summary>The writers of all products, by product name.</summary>

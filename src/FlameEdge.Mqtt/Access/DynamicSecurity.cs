@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Changes the rights of a running mosquitto with its dynamic security plugin.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class DynamicSecurity
 {
     /// <summary>

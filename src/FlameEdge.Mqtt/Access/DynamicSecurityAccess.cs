@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 
@@ -7,6 +8,7 @@ namespace FlameEdge.Mqtt.Access;
 /// Writes commands for mosquitto's dynamic security plugin. Each user gets one role and one client, without a password, because
 /// certificates identify users.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamicSecurityAccess : IAccessWriter
 {
     /// <summary>The topic on which the plugin receives commands.</summary>

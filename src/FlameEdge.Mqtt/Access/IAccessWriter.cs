@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Writes rights in the form of a broker product.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IAccessWriter
 {
     /// <summary>The product's name, as <c>--broker-type</c> takes it.</summary>

@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Changes the rights of a running RabbitMQ with its management plugin.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RabbitMqManagement
 {
     /// <summary>

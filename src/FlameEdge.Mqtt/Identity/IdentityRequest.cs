@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -7,6 +8,7 @@ namespace FlameEdge.Mqtt.Identity;
 
 /// <summary>A request for a certificate.</summary>
 /// <param name="Name">The agent, operator, controller or broker: the certificate's common name, and with mutual TLS its MQTT user.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record IdentityRequest(string Name)
 {
     private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");

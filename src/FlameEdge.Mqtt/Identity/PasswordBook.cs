@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.ComponentModel;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -13,6 +14,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// read for every check, so a change applies from the next connect on.
 /// </remarks>
 /// <param name="path">The file.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PasswordBook(string path)
 {
     // A hash takes tens of milliseconds, which slows down guessing.

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Diagnostics;
@@ -11,6 +12,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// issued/NAME.pem, NAME.key     the present certificate of NAME and its key
 /// issued/former/NAME.SERIAL.pem certificates that were replaced, or whose device was retired; they stay valid until they expire
 /// </code></remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PrivateAuthority
 {
     /// <summary>The longest lifetime of a certificate, which is also the lifetime of the authority.</summary>

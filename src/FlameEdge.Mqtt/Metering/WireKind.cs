@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Mqtt.Metering;
 
 /// <summary>The purpose of bytes on an MQTT connection.</summary>
@@ -5,6 +7,7 @@ namespace FlameEdge.Mqtt.Metering;
 /// <c>data</c>, <c>here</c>, <c>notice</c>, <c>session</c> (connecting, subscribing, acknowledging), <c>keep-alive</c>, or <c>other</c>.
 /// </param>
 /// <param name="Channel">The channel of <c>data</c> and <c>here</c>; empty elsewhere.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct WireKind(string Name, string Channel = "")
 {
     /// <summary>Connecting, subscribing, acknowledging, leaving.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
@@ -11,6 +12,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>Reads what an ONNX file contains, without running it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ModelInspection
 {
     /// <summary>Describes the file at <paramref name="path"/>. If the model cannot be trained, the report gives the reason.</summary>

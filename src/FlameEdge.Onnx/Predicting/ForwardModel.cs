@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Onnx.OnlyScoring;
@@ -10,6 +11,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Makes the ONNX model of a job from its learned values.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ForwardModel
 {
     /// <summary>Returns the bytes of the model's ONNX file.</summary>

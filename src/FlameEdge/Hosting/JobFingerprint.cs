@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Topology;
@@ -6,6 +7,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Hosting;
 
 /// <summary>Identifies what must stay the same when a run is resumed: workers, data, model, training and seed.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JobFingerprint
 {
     /// <summary>SHA-256 over workers, groups, datasets, model, training and seed; rounds, deadlines and paths may change.</summary>

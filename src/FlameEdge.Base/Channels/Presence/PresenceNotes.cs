@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Files;
@@ -38,6 +39,7 @@ public sealed record AliveNote(string Session, int Connection, string State)
 /// <param name="Session">Session of its agent.</param>
 /// <param name="Incarnation">Number of this run of the worker.</param>
 /// <param name="Samples">Number of rows that it learns from.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HereNote(string Session, long Incarnation, long Samples)
 {
     /// <summary>The address at which its agent accepts connections from other agents.</summary>
@@ -61,6 +63,7 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
 [JsonSerializable(typeof(AliveNote))]
 [JsonSerializable(typeof(HereNote))]
 [JsonSerializable(typeof(GivenUpdate))]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class PresenceJson : JsonSerializerContext
 {
     // A valid note has a few dozen bytes, so much longer input is rejected.

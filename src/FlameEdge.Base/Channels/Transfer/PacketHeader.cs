@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.ComponentModel;
 using System.IO.Hashing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -19,6 +20,7 @@ namespace FlameEdge.Channels.Transfer;
 /// The MQTT topic names the sender, so the header has no name.
 /// <see cref="Read"/> checks all lengths against each other before any memory is allocated for them.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PacketHeader
 {
     /// <summary>Bytes of the header.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -10,6 +11,7 @@ namespace FlameEdge.Models.Description;
 /// <remarks>
 /// Forward the bytes that the merging worker wrote, and never serialize them again: their hash identifies the description.
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class DescriptionText
 {
     /// <summary>The maximum size of a description or a report in bytes, the same as for a coordinator's plan.</summary>

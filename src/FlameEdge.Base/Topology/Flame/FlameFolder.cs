@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Topology.Checks;
 using FlameEdge.Topology.Reading;
 
@@ -8,6 +9,7 @@ namespace FlameEdge.Topology.Flame;
 /// <c>datasets.json</c>.
 /// </summary>
 /// <seealso href="https://github.com/cisco-open/flame"/>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FlameFolder
 {
     /// <summary>The file that identifies a Flame job folder.</summary>

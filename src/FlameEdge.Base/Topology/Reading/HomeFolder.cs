@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Resolves paths that begin with <c>~</c>. Shells expand it only at the start of a word on the command line.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class HomeFolder
 {
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -8,6 +9,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>
 /// Checks JSON files that are deserialized directly into a type. Its errors name JSON keys, while the serializer's errors name .NET types.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JsonKeys
 {
     private const int LongestShown = 40;

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
 /// <summary>The result of a client's local training in one round.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly ref struct LocalWork
 {
     /// <summary>The model that the client received.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Topology;
 
@@ -6,6 +7,7 @@ namespace FlameEdge.Cli.Reading;
 /// <summary>
 /// Reads a job as the command-line tool does, from a YAML or JSON file, a folder with <c>job.yaml</c>, or a folder in Flame's format.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JobFile
 {
     private static readonly JobSource s_source = new(YamlSpecReader.Read);

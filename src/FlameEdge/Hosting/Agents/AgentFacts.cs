@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>An agent's properties, from measurements and from local and remote configuration. A change replaces the whole record.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentFacts
 {
     /// <summary>The birth message that the agent publishes. The agent sets the incarnation itself.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
@@ -15,6 +16,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>The dependencies and settings of a fleet agent.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FleetAgentSetup
 {
     /// <summary>The agent's properties at its start.</summary>

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>The folders of an agent's jobs. Each submission of a job has one, with its own state store.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IJobFolders
 {
     /// <summary>The submissions that have a folder.</summary>
@@ -23,6 +25,7 @@ public interface IJobFolders
 /// <summary>A submission of a job.</summary>
 /// <param name="Job">The job.</param>
 /// <param name="Generation">The identifier of the submission: 12 hex digits.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct JobKey(JobId Job, string Generation)
 {
     /// <inheritdoc/>
