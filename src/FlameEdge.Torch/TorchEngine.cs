@@ -69,7 +69,7 @@ public sealed partial class TorchEngine : IEngine, IOwnLosses
         var loss = training.OwnLoss is { } name ? LossOf(name) : null;
         var needsTwoRows = model.NeedsModule && ModuleTrial.Run(model, FactoryOf(model.Module), sampleShape, classCount).NeedsTwoRows;
         var network = NetworkOf(model, sampleShape, classCount, maySpare: !training.PredictsNumbers);
-        return new TorchTrainer(network, training, loss, needsTwoRows);
+        return new TorchTrainer(network, training, loss, needsTwoRows) { StartNotice = StartFile.NoticeOf(model, network) };
     }
 
     private OwnLoss LossOf(string name)

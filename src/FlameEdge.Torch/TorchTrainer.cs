@@ -48,7 +48,12 @@ public sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradientC
     public ParameterLayout Layout => _network.Tensors.Layout;
 
     /// <inheritdoc/>
-    string? ITrainer.Notice =>
+    string? ITrainer.Notice => StartNotice is null || SpareNotice is null ? StartNotice ?? SpareNotice : $"{StartNotice}; {SpareNotice}";
+
+    /// <summary>What the job's model file lacks; null for nothing.</summary>
+    internal string? StartNotice { get; init; }
+
+    private string? SpareNotice =>
         _network is { SpareOutputs: > 0 and var spare, ClassCount: var classes }
             ? $"{spare} of the network's {spare + classes} outputs are spare; the classes take the first {classes}"
             : null;

@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
+using FlameEdge.Torch.Modules;
 
 namespace FlameEdge.Torch.Predicting;
 
@@ -27,6 +28,23 @@ internal static class StartFile
                     throw;
                 }
             };
+
+    /// <summary>Names the tensors that do not start from the job's file; null if the job has no file, or the file has all.</summary>
+    public static string? NoticeOf(ModelSpec model, Network network)
+    {
+        if (model is not { NeedsModule: true, Path: { } path })
+        {
+            return null;
+        }
+
+        using var file = WeightFiles.Open(path, model.Folder);
+        var stored = file.Header.Entries.Select(static entry => entry.Name).Concat(OmittedTensors.Of(file.Header).Keys);
+        var floats = network.Module.state_dict().Where(static pair => pair.Value.is_floating_point()).Select(static pair => pair.Key);
+        return floats.Except(stored, StringComparer.Ordinal).ToList() is [var first, .. var others]
+            ? $"{Path.GetFileName(path)} lacks the tensor {first}{(others.Count > 0 ? $" and {others.Count} more" : "")}; "
+                + "the module starts with its own values there"
+            : null;
+    }
 
     // The order of a module's fields does not show its last layer. Its tensors are those that grow with one more class.
     private static string[] OfClasses(TorchWeights weights, ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount)
