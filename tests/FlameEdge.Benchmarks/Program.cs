@@ -56,6 +56,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   many-devices COUNT                           what a message and a device cost a monitor (docs/reports/scale.md)
 //   many-sites COUNT directory|alone             messages of a Canoe job (docs/reports/scale.md)
 //   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
+//   module-memory [FILE]                         the memory of many predictions with a Torch module (docs/performance.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   own-loss [TURNS]                             a training step with an own loss beside a plain TorchSharp loop (docs/performance.md)
 //   predicting [TURNS]                           one prediction beside a bare session of ONNX Runtime (docs/performance.md)
@@ -113,6 +114,10 @@ static async Task<int?> SpeedAsync(string[] args)
             return 0;
         case ["own-loss", .. var rest]:
             return OwnLossSpeed.Run(Console.Out, Number(rest, 0, 101)) ? 0 : 1;
+        case ["module-memory"]:
+            return await ModuleMemory.RunAsync();
+        case ["module-memory", var file]:
+            return ModuleMemory.Measure(Console.Out, file) ? 0 : 1;
         case ["predicting", .. var rest]:
             return await PredictionSpeed.RunAsync(Console.Out, Number(rest, 0, 301)) ? 0 : 1;
         case ["tree-speed", .. var rest]:
