@@ -13,6 +13,7 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
         "docs/csharp-kinds.md",
         "docs/csharp-readings.md",
         "docs/csharp-roles.md",
+        "docs/csharp-torch.md",
         "docs/predict.md",
     ];
     private readonly UserFolder _user = new(packed.Path);
@@ -35,9 +36,11 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
         await _user.NewAsync("console", "program");
         _user.Add("program", packed.Version, "FlameEdge.Cli");
         var project = await File.ReadAllTextAsync(_user["program", "program.csproj"]);
+        _user.Add("program", packed.Version, "FlameEdge.Torch");
+        var withTorch = await File.ReadAllTextAsync(_user["program", "program.csproj"]);
         foreach (var (index, code) in blocks.Index())
         {
-            _user.Write($"block-{index}/block-{index}.csproj", project);
+            _user.Write($"block-{index}/block-{index}.csproj", code.Contains("Torch", StringComparison.Ordinal) ? withTorch : project);
             _user.Write($"block-{index}/Program.cs", code);
         }
 

@@ -15,7 +15,7 @@ internal static class MonitorKeys
     private const string Dataset = "the name of a dataset of the section telemetry";
     private const string Limit = """{ "field": "oil", "above": 80 }""";
     private const string Model =
-        "a job such as machines, one version of its model such as machines@3fa1c0de, or an ONNX file in the data folder";
+        "a job such as machines, one version of its model such as machines@3fa1c0de, or a model file in the data folder";
 
     /// <summary>The keys of a monitor.</summary>
     public static string[] All { get; } =

@@ -15,7 +15,7 @@ public sealed class MonitorSettings
 
     /// <summary>
     /// The model that predicts classes or measured values. Name a job such as <c>machines</c>, one version of its model such as
-    /// <c>machines@3fa1c0de</c>, or an ONNX file in the data folder.
+    /// <c>machines@3fa1c0de</c>, or a file in the data folder: ONNX, or the safetensors of a Torch module.
     /// </summary>
     public string? Model { get; set; }
 
