@@ -15,6 +15,17 @@ public class LearnedModelsTests
         .Up(ScriptedFleet.Birth("user") with { Programs = [], Uses = ["demo", "demo@11111111", "other", "no name"] });
 
     [Fact]
+    public void A_job_whose_reports_were_missed_gets_the_score_of_its_checkpoint()
+    {
+        Complete(new string('c', 64));
+
+        _fleet.Core.Models.Made(_fleet.Last.Models[0], new(s_first, Score: new(0.75, null, null, 300)));
+        _fleet.Review();
+
+        Assert.Equal((0.75, 300), (_fleet.Status().Accuracy, _fleet.Status().EvaluationRows));
+    }
+
+    [Fact]
     public void A_completed_job_gives_its_model_to_who_uses_it_also_without_a_part_in_it()
     {
         Assert.Empty(_fleet.Review().Last.Models);

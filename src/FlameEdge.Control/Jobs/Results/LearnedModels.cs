@@ -49,12 +49,34 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
     /// <summary>Records the result of building a predictor.</summary>
     public void Made(ModelOrder order, MadeModel made)
     {
-        foreach (var result in jobs.GetValueOrDefault(order.Job)?.Record.Results ?? [])
+        if (jobs.GetValueOrDefault(order.Job)?.Record is not { } record)
+        {
+            return;
+        }
+
+        if (made.Score is { } score && record.Results is [var first, ..] && first.Run.Versioned == order.Checkpoint)
+        {
+            FillScore(record, score);
+        }
+
+        foreach (var result in record.Results)
         {
             if (result.Versions.Find(version => !version.IsMade && version.Source?.Checkpoint == order.Checkpoint) is { } version)
             {
                 VersionChanges.Made(result, version, made);
             }
+        }
+    }
+
+    // The aggregator's reports do not count before its agent's first state. A short job can end earlier, and only its checkpoint tells.
+    private static void FillScore(JobRecord record, ModelScore score)
+    {
+        if (record is { Accuracy: null, Numbers: null, Loss: null })
+        {
+            record.Accuracy = score.Accuracy;
+            record.Numbers = score.Numbers;
+            record.Loss = score.Loss;
+            record.EvaluationRows = score.Rows;
         }
     }
 
