@@ -111,7 +111,7 @@ public sealed partial class FlameEdgeBuilder : IKindOwner
         return this;
     }
 
-    /// <summary>Adds an engine of your own, preferred to ONNX Runtime. Monitors and models also use the modules of a Torch engine.</summary>
+    /// <summary>Adds an engine of your own, preferred to ONNX Runtime. Monitors and models use the modules of a Torch engine.</summary>
     public FlameEdgeBuilder AddEngine(IEngine engine)
     {
         ArgumentNullException.ThrowIfNull(engine);

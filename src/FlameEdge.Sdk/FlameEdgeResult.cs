@@ -44,7 +44,7 @@ public sealed class FlameEdgeResult : IDisposable
         _record
         ?? throw new InvalidOperationException(
             "This process has no results, because the job's top aggregator did not run here. "
-                + "A Canoe job has none: open a site's SITE/predictor.onnx in Folder"
+                + "A job of only your own programs has none. Nor has a Canoe job: open a site's SITE/predictor.onnx in Folder"
         );
 
     /// <summary>

@@ -8,6 +8,9 @@ namespace FlameEdge.Torch;
 public sealed partial class TorchEngine : IModuleEngine
 {
     /// <inheritdoc/>
+    bool IModuleEngine.HasModule(string name) => _modules.ContainsKey(name);
+
+    /// <inheritdoc/>
     ILearnedModule IModuleEngine.Open(ModuleFile file)
     {
         var create = _modules.GetValueOrDefault(file.Module) ?? throw file.Lacking();

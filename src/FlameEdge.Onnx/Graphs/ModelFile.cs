@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.Format;
 using Google.Protobuf;
 
@@ -124,6 +125,14 @@ internal static class ModelFile
         try
         {
             return ModelProto.Parser.ParseFrom(bytes);
+        }
+        catch (InvalidProtocolBufferException exception) when (ModuleFile.IsSafetensors(bytes))
+        {
+            throw new ModelMismatchException(
+                $"{where}: this is not an ONNX file but safetensors, which has values and no network. "
+                    + "Use it with your Torch module or your own loop, or export the network to ONNX",
+                exception
+            );
         }
         catch (InvalidProtocolBufferException exception)
         {

@@ -221,6 +221,7 @@ internal sealed class RunResults(
 
         var encoded = ModelWriter.Encode(UpdateCodec.Plain, model);
         Write($"{name}.parameters", encoded, files);
+        WriteOrRemove($"{name}.safetensors", null, files);
         if (
             exporter is OnnxTrainer trainer
             && description is not null

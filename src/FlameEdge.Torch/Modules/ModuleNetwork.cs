@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using static TorchSharp.torch;
@@ -7,6 +8,12 @@ namespace FlameEdge.Torch.Modules;
 /// <summary>Wraps a module that the program provides, after testing it with one sample.</summary>
 internal static class ModuleNetwork
 {
+    private const string Reused =
+        "has layers of an earlier call. Create all layers anew in each call of the code given to AddModule, "
+        + "because FlameEdge disposes each module that it gets";
+
+    private static readonly ConditionalWeakTable<nn.Module, Type> s_given = [];
+
     private const ulong FrozenSeed = 0;
 
     /// <param name="maySpare">True if the module may have more outputs than there are classes.</param>
@@ -52,17 +59,35 @@ internal static class ModuleNetwork
         using var turn = SharedGenerator.Seed(seed);
         try
         {
-            return create(sampleShape, classCount)
+            var module = create(sampleShape, classCount)
                 ?? throw UserFaults.Unusable(
                     UserFaults.Module,
                     NameOf(spec),
                     "is null; return a new module from the code given to AddModule"
                 );
+            return IsNew(module) ? module : throw UserFaults.Unusable(UserFaults.Module, NameOf(spec), Reused);
         }
         catch (Exception error) when (UserFaults.IsWrapped(error))
         {
             throw UserFaults.Failed(UserFaults.Module, NameOf(spec), "at its creation", error);
         }
+    }
+
+    // A disposed layer hides its tensors, so only its identity shows that it was used before. Layers without tensors may be shared.
+    private static bool IsNew(nn.Module<Tensor, Tensor> module)
+    {
+        var layers = module.modules().Append(module).ToList();
+        if (layers.Exists(static layer => s_given.TryGetValue(layer, out _)))
+        {
+            return false;
+        }
+
+        foreach (var layer in layers.Where(static layer => layer.parameters().Any()))
+        {
+            s_given.TryAdd(layer, layer.GetType());
+        }
+
+        return true;
     }
 
     private static string NameOf(ModelSpec spec) => spec.Module ?? spec.Kind;
@@ -102,7 +127,8 @@ internal static class ModuleNetwork
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             throw new ModelMismatchException(
-                $"the module '{spec.Module}' does not take samples [{string.Join(", ", sampleShape)}]: {exception.Message.Split('\n')[0].Trim()}",
+                $"the module '{spec.Module}' does not take samples [{string.Join(", ", sampleShape)}]: "
+                    + exception.Message.Split('\n')[0].Trim(),
                 exception
             );
         }
@@ -111,7 +137,8 @@ internal static class ModuleNetwork
         if (logits.shape is not [1, var outputs] || outputs < classCount || (outputs > classCount && !maySpare))
         {
             throw new ModelMismatchException(
-                $"the module '{spec.Module}' must give [1, {classCount}] for one sample, one logit per class, not [{string.Join(", ", logits.shape)}]"
+                $"the module '{spec.Module}' must give [1, {classCount}] for one sample, not {UserFaults.TextOf(logits.shape)}. "
+                    + "It needs one output for each class, or for each value that it predicts"
             );
         }
 

@@ -1,6 +1,10 @@
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
 using FlameEdge.Models.Loops;
+using FlameEdge.Onnx;
+using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters.Tensors;
 using FlameEdge.Testing;
 using static FlameEdge.Torch.Tests.Predicting.Presses;
@@ -34,6 +38,43 @@ public sealed class ModuleModelTests : IDisposable
         Assert.Equal(Rows(0).Select(row => opened.Predict(row).Class), streamed.Select(static one => one.Class));
         Assert.All(streamed.SelectMany(static one => one.Probabilities), static share => Assert.InRange(share, 0, 1));
         Assert.Equal(["Oil", "Shake"], opened.Features);
+    }
+
+    [Fact]
+    public async Task The_engine_that_has_the_module_predicts_also_if_another_comes_first()
+    {
+        using var result = await RunAsync(Job(_folder, Model));
+        IEngine[] engines = [new TorchEngine(), Engine()];
+        using var predictor = Predictor.Open(PredictorFile.Read(FileOf(result)), "model.safetensors", engines);
+
+        Assert.Equal(result.Model.Classes, predictor.Classes);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Layers_of_an_earlier_call_are_named_as_the_mistake(bool isWhole)
+    {
+        var kept = isWhole ? Net(2, 3) : nn.Linear(2, 2);
+        var engine = new TorchEngine().AddModule("net", (_, classes) => isWhole ? kept : nn.Sequential(kept, nn.Linear(2, classes)));
+
+        var error = await Assert.ThrowsAsync<UserCodeException>(() => RunAsync(Job(_folder, Model), engine));
+
+        Assert.Contains("Create all layers anew in each call", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Another_kind_of_model_leaves_no_old_file_among_its_results()
+    {
+        var options = new FlameEdgeJobOptions { Engines = { Engine(), new OnnxEngine() }, Folder = _folder["out"] };
+        using var first = await FlameEdgeJob.RunAsync(Job(_folder, Model), options, cancellationToken: Token);
+        var error = Assert.Throws<ModelMismatchException>(() => ModelFile.Read(FileOf(first)));
+        Assert.Contains("but safetensors", error.Message, StringComparison.Ordinal);
+
+        var job = Job(_folder, "model: { kind: softmax }\nrounds: { count: 2 }\n");
+        using var second = await FlameEdgeJob.RunAsync(job, options, cancellationToken: Token);
+
+        Assert.False(File.Exists(FileOf(second)));
     }
 
     [Fact]

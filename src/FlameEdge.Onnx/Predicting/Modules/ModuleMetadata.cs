@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Predicting.Modules;
 
-/// <summary>What a <see cref="ModuleFile"/> records about its rows: all that a <c>model.onnx</c> does, and the scale as plain lists.</summary>
+/// <summary>What a <see cref="ModuleFile"/> records about its rows: as a <c>model.onnx</c> does, and the scale as plain lists.</summary>
 internal static class ModuleMetadata
 {
     /// <summary>How outputs become probabilities: <c>softmax</c>, <c>sigmoid</c> or <c>clip</c>.</summary>

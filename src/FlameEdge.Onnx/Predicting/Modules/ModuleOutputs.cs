@@ -6,7 +6,7 @@ using FlameEdge.Models.Modules;
 
 namespace FlameEdge.Onnx.Predicting.Modules;
 
-/// <summary>Runs a user's module on prepared rows, and turns its outputs into what <see cref="PredictorGraph"/> gives. Thread-safe.</summary>
+/// <summary>Runs a user's module on prepared rows, and gives the outputs of a <see cref="PredictorGraph"/>. Thread-safe.</summary>
 internal sealed class ModuleOutputs : IDisposable
 {
     private readonly ILearnedModule _module;
@@ -33,7 +33,8 @@ internal sealed class ModuleOutputs : IDisposable
             );
         }
 
-        _module = (engines.OfType<IModuleEngine>().FirstOrDefault() ?? throw file.Lacking()).Open(file);
+        var engine = engines.OfType<IModuleEngine>().FirstOrDefault(one => one.HasModule(file.Module)) ?? throw file.Lacking();
+        _module = engine.Open(file);
     }
 
     /// <summary>Computes probabilities, measured values or errors. They are NaN for a row with a missing value.</summary>
