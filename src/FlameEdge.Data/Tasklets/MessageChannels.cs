@@ -74,6 +74,7 @@ internal sealed class MessageChannels(RoleContext context, MessageForms forms) :
                     : null,
             Forms = forms,
             Patience = context.Job.Rounds.Patience,
+            State = context.HasAllData ? null : context.State,
             Time = context.Time,
             Logger = context.Logger,
             Say = line => context.Observer.Say(context.Worker.Id, line),

@@ -59,6 +59,60 @@ public sealed class MemoryMessageTests : MessageContract
     }
 
     [Fact]
+    public async Task Asking_for_a_type_that_was_dropped_for_room_throws()
+    {
+        await using var bench = new RoleBench();
+
+        await Task.WhenAll(
+            bench.RunAsync("sender_0", static (channel, token) => FloodAsync(channel, token)),
+            bench.RunAsync("receiver_0", static async (channel, token) =>
+            {
+                await channel.ReceiveAsync<Wear>(token).CountAsync(token);
+                var error = await Assert.ThrowsAsync<InvalidOperationException>(() =>
+                    channel.ReceiveAsync<Note>(token).CountAsync(token).AsTask()
+                );
+                Assert.Contains("ReceiveAsync<T1, T2>", error.Message, StringComparison.Ordinal);
+            })
+        );
+
+        Assert.Contains("ReceiveAsync<T1, T2>", bench.Log.Warnings.First(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_send_that_waits_beside_a_full_inbox_says_so()
+    {
+        await using var bench = new RoleBench();
+        var sent = 0;
+        Task[] runs =
+        [
+            bench.RunAsync("sender_0", (channel, token) => FloodAsync(channel, token, () => Interlocked.Increment(ref sent))),
+            bench.RunAsync("receiver_0", (channel, token) => FloodAsync(channel, token, () => Interlocked.Increment(ref sent))),
+        ];
+        await Eventually.HoldsAsync(() => Volatile.Read(ref sent) >= 2 * (UnreadMessages.MostMessages + 8));
+
+        await bench.WaitsAsync("to accept a message on channel 'line'. Its own inbox is full");
+        await bench.Clock.SkipPausesAsync(MessageReports.QuietTime, () => runs.Any(run => run.IsCompleted));
+
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => Task.WhenAny(runs).Unwrap());
+        Assert.Contains("Its own inbox is full", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("patience", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_absence_counts_from_the_departure_even_if_a_call_missed_the_peer_as_it_joined()
+    {
+        var clock = new TestClock();
+        var peer = new MessagePeer(new("sender_0"), clock);
+        peer.Join(1);
+        peer.Missed();
+        clock.Advance(s_patience);
+
+        peer.Leave();
+
+        Assert.Equal(TimeSpan.Zero, peer.Missed());
+    }
+
+    [Fact]
     public async Task A_sender_waits_for_a_slow_receiver_and_loses_nothing()
     {
         await using var bench = new RoleBench();

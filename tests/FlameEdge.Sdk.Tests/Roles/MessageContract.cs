@@ -158,4 +158,58 @@ public abstract class MessageContract
         await sender;
         Assert.Contains(bench.Log.Warnings, line => line.Contains("dropped 2 of the messages from sender_0", StringComparison.Ordinal));
     }
+
+    [Fact]
+    public async Task A_receiver_that_restarts_after_its_sender_has_finished_fails_with_the_reason()
+    {
+        await using var bench = new RoleBench(Broker);
+        await Task.WhenAll(SendOneAsync(bench, 1), bench.ReceiveAsync<Wear>());
+
+        var again = bench.ReceiveAsync<Wear>();
+        await bench.Clock.SkipPausesAsync(MessageReports.QuietTime, () => again.IsCompleted);
+
+        Assert.Equal(
+            "sender_0 finished before receiver_0 restarted, and the messages on channel 'line' are not stored. Submit the job again",
+            (await Assert.ThrowsAsync<JobFailedException>(() => again)).Message
+        );
+    }
+
+    [Fact]
+    public async Task A_sender_that_restarts_after_its_receiver_has_finished_counts_drops_and_ends()
+    {
+        await using var bench = new RoleBench(Broker);
+        await Task.WhenAll(
+            bench.RunAsync("receiver_0", static (channel, token) => channel.ReceiveAsync<Wear>(token).FirstAsync(token).AsTask()),
+            bench.RunAsync("sender_0", static async (channel, token) =>
+            {
+                await channel.SendAsync(new Wear(1), token);
+                await channel.ReceiveAsync<Note>(token).CountAsync(token);
+            })
+        );
+
+        var again = bench.RunAsync("sender_0", static async (channel, token) =>
+        {
+            Assert.False(await channel.SendAsync(new Wear(1), token));
+            Assert.Equal(1, channel.Dropped);
+            Assert.Empty(await channel.ReceiveAsync<Note>(token).ToListAsync(token));
+        });
+        await bench.Clock.SkipPausesAsync(MessageReports.QuietTime, () => again.IsCompleted);
+
+        await again;
+    }
+
+    [Fact]
+    public async Task A_resumed_job_ignores_the_ends_of_its_last_run()
+    {
+        await using var bench = new RoleBench(Broker);
+        await Task.WhenAll(SendOneAsync(bench, 1), bench.ReceiveAsync<Wear>());
+
+        var again = bench.ReceiveAsync<Wear>();
+        await SendOneAsync(bench, 2);
+
+        Assert.Equal([new(2)], await again);
+    }
+
+    private static Task SendOneAsync(RoleBench bench, int level) =>
+        bench.RunAsync("sender_0", (channel, token) => channel.SendAsync(new Wear(level), token));
 }

@@ -7,4 +7,5 @@ namespace FlameEdge.Tasklets.Messages;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
 [JsonSerializable(typeof(MessageHead))]
+[JsonSerializable(typeof(FormerEnd))]
 internal sealed partial class HeadJson : JsonSerializerContext;

@@ -33,7 +33,7 @@ public sealed class MessageChannel
         _reports = new(setup);
         _peers = new(setup, _reports);
         _inbox = new(setup, _peers, _reports);
-        _outbox = new(setup, _peers, _reports);
+        _outbox = new(setup, _peers, _inbox, _reports);
         _background = new(FailureLog.Of(setup.Logger, $"Channel '{setup.Name}' of {setup.Self}"));
         _background.AddOnPool(stopping => _inbox.ReadAsync(NotifyAgain, stopping));
         _joined = setup.Channel.JoinAsync(new PeerCard(0), _background.Stopping);
@@ -68,11 +68,15 @@ public sealed class MessageChannel
     /// Returns the messages of one type. The stream ends when every peer has finished, or has called <see cref="CompleteAsync"/>.
     /// </summary>
     /// <remarks>
-    /// A message that does not fit the type is counted, logged and dropped. Messages of other types stay for another call. You may leave
-    /// the stream early, and continue with a new one.
+    /// A message that does not fit the type is counted, logged and dropped. Messages of other types stay for another call, up to 1024
+    /// messages or 16 MiB in all. Beyond that the oldest are dropped. You may leave the stream early, and continue with a new one.
     /// </remarks>
     /// <exception cref="NotSupportedException">The type cannot be a message.</exception>
-    /// <exception cref="JobFailedException">All peers that have not finished have been absent for <c>rounds.patience</c>.</exception>
+    /// <exception cref="InvalidOperationException">Messages of this type were dropped while the role received other types.</exception>
+    /// <exception cref="JobFailedException">
+    /// All peers that have not finished have been absent for <c>rounds.patience</c>. Or a peer sent messages and finished before this
+    /// worker restarted.
+    /// </exception>
     public IAsyncEnumerable<Received<T>> ReceiveAsync<[DynamicallyAccessedMembers(MessageForm.Members)] T>(
         CancellationToken cancellationToken
     )

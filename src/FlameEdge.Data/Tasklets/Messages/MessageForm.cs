@@ -18,6 +18,7 @@ internal sealed class MessageForm
     public const DynamicallyAccessedMemberTypes Members =
         DynamicallyAccessedMemberTypes.PublicProperties
         | DynamicallyAccessedMemberTypes.PublicFields
+        | DynamicallyAccessedMemberTypes.NonPublicFields
         | DynamicallyAccessedMemberTypes.PublicConstructors
         | DynamicallyAccessedMemberTypes.NonPublicConstructors;
 
@@ -64,6 +65,11 @@ internal sealed class MessageForm
             {
                 _fields.Add((new(member, options), place));
             }
+        }
+
+        if (_fields is [] && MessageRules.HasPrivateFields(type))
+        {
+            throw Unfit(MessageRules.NothingTravels);
         }
     }
 
@@ -166,9 +172,7 @@ internal sealed class MessageForm
             return true;
         }
 
-        return member is PropertyInfo { GetMethod: { } getter } && !getter.IsDefined(typeof(CompilerGeneratedAttribute))
-            ? false
-            : throw Unfit($"a receiver cannot set {member.Name}. Give it a public init or a constructor's parameter, or add [JsonIgnore]");
+        return MessageRules.IsComputed(member) ? false : throw Unfit(MessageRules.CannotSet(member.Name));
     }
 
     private object Create(object?[] arguments, List<(MessageField Field, object? Value)> others)

@@ -30,7 +30,9 @@ internal sealed class MessageForms(IReadOnlyList<IJsonTypeInfoResolver> own)
     {
         var options = new JsonSerializerOptions
         {
-            TypeInfoResolver = JsonTypeInfoResolver.Combine([FieldJson.Default, .. own, ByReflection()]),
+            TypeInfoResolver = JsonTypeInfoResolver
+                .Combine([FieldJson.Default, .. own, ByReflection()])
+                .WithAddedModifier(MessageRules.ApplyToNested),
             PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
             NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
             IncludeFields = true,

@@ -11,17 +11,23 @@ namespace FlameEdge.Tasklets.Messages;
 internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, MessageReports reports)
 {
     private readonly UnreadMessages _unread = new(reports);
+    private readonly StoredEnds _ends = new(setup, reports);
+
+    /// <summary>True if no more messages are read until the role receives some.</summary>
+    public bool IsFull => _unread.IsFull;
 
     /// <summary>Reads until the channel is closed. This is the channel's one reader.</summary>
     /// <param name="restarted">Called for a peer that has started again.</param>
     public async Task ReadAsync(Action<MessagePeer> restarted, CancellationToken cancellationToken)
     {
+        await _ends.LoadAsync(peers, cancellationToken);
         await foreach (var happened in setup.Channel.ReceiveAsync(cancellationToken))
         {
             var peer = peers[happened.Worker];
             switch (happened)
             {
                 case PeerJoined joined when peer.Join(joined.Peer.Incarnation):
+                    await _ends.RemoveAsync(peer);
                     restarted(peer);
                     break;
                 case PeerLeft:
@@ -30,7 +36,7 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
                 case MessageArrived arrived:
                     using (arrived)
                     {
-                        Take(peer, arrived.Message);
+                        await TakeAsync(peer, arrived.Message);
                     }
 
                     break;
@@ -44,7 +50,8 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
     }
 
     /// <summary>The messages of these types, until all peers have sent all.</summary>
-    /// <exception cref="JobFailedException">All peers that have more to send have been absent for too long.</exception>
+    /// <exception cref="JobFailedException">All peers that have more to send have been absent for too long, or messages are lost.</exception>
+    /// <exception cref="InvalidOperationException">Messages of one of these types were dropped for room.</exception>
     public async IAsyncEnumerable<Received<T>> ReceiveAsync<T>(
         MessageForm[] forms,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -71,12 +78,17 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
     /// <inheritdoc cref="UnreadMessages.Close"/>
     public void Close() => _unread.Close();
 
-    private void Take(MessagePeer peer, Message message)
+    private async ValueTask TakeAsync(MessagePeer peer, Message message)
     {
         if (MessageHead.Of(message) is not { } head)
         {
             reports.Drop("malformed", $"a message from {peer.Id}", "it names no type, so its sender does not use MessagesOf");
             return;
+        }
+
+        if (head.End == MessageHead.RoleEnd)
+        {
+            await _ends.AddAsync(peer, head.Number);
         }
 
         var missing = peer.Take(head);
@@ -128,11 +140,12 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
                     return message;
                 }
 
-                MessagePeer[] open = [.. (await peers.PlannedAsync(cancellationToken)).Where(static peer => !peer.HasSentAll)];
+                var planned = await peers.PlannedAsync(cancellationToken);
+                var open = OpenOf(planned);
                 if (open is [])
                 {
                     // The last message and its sender's notice may both have arrived since the look above.
-                    return _unread.Take(types);
+                    return _unread.Take(types) ?? EndOfStream(planned);
                 }
 
                 _unread.MakeRoom();
@@ -143,6 +156,24 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
         {
             peers.EndWait(isReported);
         }
+    }
+
+    private MessagePeer[] OpenOf(IReadOnlyList<MessagePeer> planned)
+    {
+        // While the inbox is full, a peer's return is not seen.
+        foreach (var peer in _unread.IsFull ? [] : planned)
+        {
+            peers.ConfirmEnd(peer);
+        }
+
+        return [.. planned.Where(static peer => !peer.HasSentAll)];
+    }
+
+    // A normal end would let the job succeed without these messages.
+    private UnreadMessage? EndOfStream(IReadOnlyList<MessagePeer> planned)
+    {
+        WorkerId[] lost = [.. planned.Where(static peer => peer.HasLostMessages).Select(static peer => peer.Id)];
+        return lost is [] ? null : throw reports.Lost(lost);
     }
 
     // A peer that is present may take any time for its next message. While the inbox is full, arrivals are not seen.

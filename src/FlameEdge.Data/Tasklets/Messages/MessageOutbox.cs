@@ -5,8 +5,10 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Tasklets.Messages;
 
 /// <summary>Delivers messages and notices to a peer, in order. It waits for an absent peer, and repeats after a lost line.</summary>
-internal sealed class MessageOutbox(MessageSetup setup, MessagePeers peers, MessageReports reports)
+internal sealed class MessageOutbox(MessageSetup setup, MessagePeers peers, MessageInbox inbox, MessageReports reports)
 {
+    private const string FullInbox = "Its own inbox is full, so the two may wait for each other. Let both roles receive while they send";
+
     /// <returns>False if the peer's role has ended without the message.</returns>
     /// <exception cref="JobFailedException">The peer stays absent, or does not accept the message.</exception>
     public async Task<bool> SendAsync(MessagePeer peer, string type, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
@@ -72,7 +74,8 @@ internal sealed class MessageOutbox(MessageSetup setup, MessagePeers peers, Mess
                     return false;
                 }
 
-                if (!changed.IsCompleted)
+                peers.ConfirmEnd(peer);
+                if (!changed.IsCompleted && peer.RoleEnd is null)
                 {
                     isReported |= await peers.WaitForAbsentAsync(peer.Id.Value, peer.Missed(), changed, cancellationToken);
                 }
@@ -92,7 +95,7 @@ internal sealed class MessageOutbox(MessageSetup setup, MessagePeers peers, Mess
         {
             try
             {
-                await setup.Channel.SendAsync(peer.Id, message, deadline.Token);
+                await SendOnceAsync(peer, message, deadline.Token);
                 return true;
             }
             catch (ChannelException error) when (error.Fault == ChannelFault.PeerLeft)
@@ -102,12 +105,33 @@ internal sealed class MessageOutbox(MessageSetup setup, MessagePeers peers, Mess
             catch (ChannelException error) when (error.Fault == ChannelFault.TimedOut)
             {
                 // The transport gives up sooner than the job. The receiver recognises a repeated message by its number.
-                reports.Wait($"waits for {peer.Id} to accept a message on channel '{setup.Name}'");
+                ReportWait(peer);
             }
             catch (OperationCanceledException) when (deadline.IsOver)
             {
-                throw reports.TimedOut($"{peer.Id} to accept a message on", "Check that its role receives and that its line works");
+                var advice = inbox.IsFull ? FullInbox : "Check that its role receives and that its line works, or raise rounds.patience";
+                throw reports.TimedOut($"{peer.Id} to accept a message on", advice);
             }
         }
     }
+
+    private async Task SendOnceAsync(MessagePeer peer, Message message, CancellationToken cancellationToken)
+    {
+        var send = SendAsync();
+        while (!send.IsCompleted && !cancellationToken.IsCancellationRequested)
+        {
+            await Signal.AnyAsync(MessageReports.QuietTime, setup.Time, cancellationToken, send);
+            if (!send.IsCompleted && !cancellationToken.IsCancellationRequested)
+            {
+                ReportWait(peer);
+            }
+        }
+
+        await send;
+
+        async Task SendAsync() => await setup.Channel.SendAsync(peer.Id, message, cancellationToken);
+    }
+
+    private void ReportWait(MessagePeer peer) =>
+        reports.Wait($"waits for {peer.Id} to accept a message on channel '{setup.Name}'{(inbox.IsFull ? $". {FullInbox}" : null)}");
 }

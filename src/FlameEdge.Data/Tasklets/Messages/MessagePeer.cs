@@ -8,6 +8,7 @@ internal sealed class MessagePeer(WorkerId id, TimeProvider time)
 {
     private readonly Lock _gate = new();
     private volatile MessageHead? _end;
+    private volatile FormerEnd? _former;
     private volatile bool _isPresent;
     private long? _absentSince;
     private long _incarnation;
@@ -27,6 +28,12 @@ internal sealed class MessagePeer(WorkerId id, TimeProvider time)
     /// <summary>The number of the last message from the peer's current run.</summary>
     public long Arrived => Interlocked.Read(ref _arrived);
 
+    /// <summary>The number of the peer's last known run.</summary>
+    public long Incarnation => Interlocked.Read(ref _incarnation);
+
+    /// <summary>True if the peer finished before this worker's restart, had sent messages, and has not started again.</summary>
+    public bool HasLostMessages => _former is { Messages: > 0 };
+
     public bool IsPresent => _isPresent;
 
     /// <summary>True if no more messages come from the peer.</summary>
@@ -44,6 +51,29 @@ internal sealed class MessagePeer(WorkerId id, TimeProvider time)
         }
     }
 
+    /// <summary>Records a stored end. Call it before the first <see cref="Join"/>, which discards it if the peer has a new run.</summary>
+    public void Remember(FormerEnd end)
+    {
+        lock (_gate)
+        {
+            _former = end;
+            _incarnation = end.Incarnation;
+        }
+    }
+
+    /// <summary>Lets a stored end count, if the peer has been absent for this long.</summary>
+    public void ConfirmEnd(TimeSpan absence)
+    {
+        lock (_gate)
+        {
+            if (_former is { } former && !_isPresent && RoleEnd is null && Missed() >= absence)
+            {
+                // Without Arrived, the notice confirms no message of this run.
+                _end = new() { End = MessageHead.RoleEnd, Number = former.Messages };
+            }
+        }
+    }
+
     /// <returns>True if this run of the peer replaces an earlier one.</returns>
     public bool Join(long incarnation)
     {
@@ -54,6 +84,7 @@ internal sealed class MessagePeer(WorkerId id, TimeProvider time)
             if (isRestart)
             {
                 _end = null;
+                _former = null;
                 Interlocked.Exchange(ref _arrived, 0);
             }
 
@@ -66,7 +97,15 @@ internal sealed class MessagePeer(WorkerId id, TimeProvider time)
         return isRestart;
     }
 
-    public void Leave() => _isPresent = false;
+    public void Leave()
+    {
+        lock (_gate)
+        {
+            // A waiting call may have missed the peer just after it had joined. The absence begins anew.
+            _absentSince = _isPresent ? null : _absentSince;
+            _isPresent = false;
+        }
+    }
 
     /// <summary>Records a message or a notice. Only the channel's one reader calls this.</summary>
     /// <returns>How many earlier messages have not arrived; negative for a message that has arrived before.</returns>

@@ -7,6 +7,9 @@ namespace FlameEdge.Tasklets.Messages;
 /// <summary>The peers of a <see cref="MessageChannel"/>. Thread-safe.</summary>
 internal sealed class MessagePeers(MessageSetup setup, MessageReports reports)
 {
+    // A resumed job starts its finished workers again. They need this time to join, before a stored end counts.
+    private static readonly TimeSpan s_returnTime = TimeSpan.FromMinutes(1);
+
     private readonly ConcurrentDictionary<WorkerId, MessagePeer> _known = new();
 
     /// <summary>Signals an arrival, a departure, a notice or a message.</summary>
@@ -40,6 +43,9 @@ internal sealed class MessagePeers(MessageSetup setup, MessageReports reports)
         }
     }
 
+    /// <summary>Gives up a peer that finished before this worker's restart, once it has had time to start again.</summary>
+    public void ConfirmEnd(MessagePeer peer) => peer.ConfirmEnd(setup.Patience / 2 < s_returnTime ? setup.Patience / 2 : s_returnTime);
+
     /// <summary>Waits a while for absent workers. The caller then checks its condition again.</summary>
     /// <param name="missed">How long they have been absent.</param>
     /// <returns>True if the wait was reported. Pass this to <see cref="EndWait"/>.</returns>
@@ -49,7 +55,7 @@ internal sealed class MessagePeers(MessageSetup setup, MessageReports reports)
         var left = setup.Patience - missed;
         if (left <= TimeSpan.Zero)
         {
-            throw reports.TimedOut($"{names} to join", "Start them");
+            throw reports.TimedOut($"{names} to join", "Start them, or raise rounds.patience");
         }
 
         var isLong = missed >= MessageReports.QuietTime;

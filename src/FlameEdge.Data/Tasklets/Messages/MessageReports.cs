@@ -55,11 +55,23 @@ internal sealed partial class MessageReports(MessageSetup setup)
 
     /// <summary>The error for a wait that has outlasted the job's patience.</summary>
     public JobFailedException TimedOut(string what, string advice) =>
-        new($"{setup.Self} waited {setup.Patience:g} for {what} channel '{setup.Name}'. {advice}, or raise rounds.patience")
+        new($"{setup.Self} waited {setup.Patience:g} for {what} channel '{setup.Name}'. {advice}")
         {
             IsTimeout = true,
             LacksMessages = true,
         };
+
+    /// <summary>The error for a stream that lacks the messages of peers that finished before this worker's restart.</summary>
+    public JobFailedException Lost(IReadOnlyList<WorkerId> senders) =>
+        new(
+            $"{Names(senders)} finished before {setup.Self} restarted, and the messages on channel '{setup.Name}' are not stored. "
+                + "Submit the job again"
+        )
+        {
+            LacksMessages = true,
+        };
+
+    public void StateFailed(string cause) => LogNoState(setup.Logger, setup.Self, cause);
 
     public void NoticeFailed(string cause) => LogNoNotice(setup.Logger, setup.Self, cause);
 
@@ -87,6 +99,12 @@ internal sealed partial class MessageReports(MessageSetup setup)
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} ends with dropped messages on channel '{Channel}': {Count} in all")]
     private static partial void LogTotal(ILogger logger, WorkerId worker, ChannelName channel, long count);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker} cannot remember which peers have finished, so it may wait for them after a restart: {Cause}"
+    )]
+    private static partial void LogNoState(ILogger logger, WorkerId worker, string cause);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} could not notify all its peers that it has finished: {Cause}")]
     private static partial void LogNoNotice(ILogger logger, WorkerId worker, string cause);

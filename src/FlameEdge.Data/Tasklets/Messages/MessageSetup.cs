@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 
@@ -16,6 +17,9 @@ internal sealed record MessageSetup
 
     /// <summary>How long a peer may be absent, or may take to accept a message.</summary>
     public required TimeSpan Patience { get; init; }
+
+    /// <summary>Keeps the ends of peers for the worker's next run; null if all workers of the job start together.</summary>
+    public required IStateStore? State { get; init; }
 
     public required TimeProvider Time { get; init; }
 

@@ -11,9 +11,15 @@ internal sealed class UnreadMessages(MessageReports reports)
 
     private const int MostBytes = 16 * MessageChannel.MaximumBytes;
 
+    // A faulty sender can name any number of types.
+    private const int MostDroppedTypes = 256;
+    private const string Limit = "the limit of 1024 messages or 16 MiB";
+    private const string Remedy = "Receive the types in one stream, with ReceiveAsync<T1, T2>";
+
     private readonly Lock _gate = new();
     private readonly LinkedList<UnreadMessage> _messages = [];
     private readonly List<string> _wanted = [];
+    private readonly HashSet<string> _droppedTypes = new(StringComparer.Ordinal);
     private readonly Signal _taken = new();
     private long _bytes;
     private bool _isClosed;
@@ -54,10 +60,18 @@ internal sealed class UnreadMessages(MessageReports reports)
     }
 
     /// <summary>Records that a stream reads these types, until <see cref="Unwant"/>.</summary>
+    /// <exception cref="InvalidOperationException">Messages of one of these types were dropped for room.</exception>
     public void Want(string[] types)
     {
         lock (_gate)
         {
+            if (Array.Find(types, _droppedTypes.Contains) is { } type)
+            {
+                throw new InvalidOperationException(
+                    $"Messages of type {type} were dropped: they reached {Limit} while the role received another type. {Remedy}"
+                );
+            }
+
             _wanted.AddRange(types);
         }
     }
@@ -76,9 +90,19 @@ internal sealed class UnreadMessages(MessageReports reports)
     /// <summary>Drops the oldest message that no stream reads, if such messages block those that a stream waits for.</summary>
     public void MakeRoom()
     {
-        if (IsFull && Remove(type => !_wanted.Contains(type)) is { } oldest)
+        UnreadMessage? oldest;
+        lock (_gate)
         {
-            Drop(oldest, "too many messages wait while the role receives other types than");
+            oldest = IsFull ? Remove(type => !_wanted.Contains(type)) : null;
+            if (oldest is not null && _droppedTypes.Count < MostDroppedTypes)
+            {
+                _droppedTypes.Add(oldest.Type);
+            }
+        }
+
+        if (oldest is not null)
+        {
+            Drop(oldest, $"unread messages of type {TypeOf(oldest)} reached {Limit} while the role received another type. {Remedy}");
         }
     }
 
@@ -95,6 +119,8 @@ internal sealed class UnreadMessages(MessageReports reports)
             DropAtEnd(message);
         }
     }
+
+    private static string TypeOf(UnreadMessage message) => Excerpt.Of(message.Type).ReplaceLineEndings(" ");
 
     private UnreadMessage? Remove(Func<string, bool> isOfType)
     {
@@ -115,8 +141,7 @@ internal sealed class UnreadMessages(MessageReports reports)
         }
     }
 
-    private void DropAtEnd(UnreadMessage message) => Drop(message, "the role has ended, and has not received this");
+    private void DropAtEnd(UnreadMessage message) => Drop(message, $"the role has ended, and has not received this {TypeOf(message)}");
 
-    private void Drop(UnreadMessage message, string why) =>
-        reports.Drop("unread", $"a message from {message.From}", $"{why} {Excerpt.Of(message.Type).ReplaceLineEndings(" ")}");
+    private void Drop(UnreadMessage message, string why) => reports.Drop("unread", $"a message from {message.From}", why);
 }
