@@ -50,7 +50,7 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
     }
 
     /// <summary>The messages of these types, until all peers have sent all.</summary>
-    /// <exception cref="JobFailedException">All peers that have more to send have been absent for too long, or messages are lost.</exception>
+    /// <exception cref="JobFailedException">All open peers have been absent for too long, or messages are lost.</exception>
     /// <exception cref="InvalidOperationException">Messages of one of these types were dropped for room.</exception>
     public async IAsyncEnumerable<Received<T>> ReceiveAsync<T>(
         MessageForm[] forms,
