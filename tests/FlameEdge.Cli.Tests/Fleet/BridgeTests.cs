@@ -1,5 +1,5 @@
 using FlameEdge.Testing;
-using FlameEdge.Testing.Channels;
+using static FlameEdge.Cli.Tests.Fleet.BridgedSite;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
@@ -7,19 +7,19 @@ namespace FlameEdge.Cli.Tests.Fleet;
 [Trait("group", "broker")]
 public sealed class BridgeTests
 {
-    private static readonly string s_file = Path.Combine(SharedData.RepositoryRoot, "brokers", "mosquitto", "bridge.conf");
     private static readonly string s_sample = Path.Combine(SharedData.RepositoryRoot, "samples", "three-machines");
 
     [Fact]
-    public async Task A_job_of_two_sites_completes_through_our_configuration()
+    public async Task A_job_of_two_sites_completes_although_both_lines_are_cut()
     {
         using var folder = new TemporaryFolder();
         using var log = new TestOutput();
-        await using var fleet = await Mosquitto.StartAsync();
-        await using var north = await StartSiteAsync(fleet, "press-1", "press-2");
-        await using var south = await StartSiteAsync(fleet, "press-2", "press-1");
-        await using var first = new JoinedAgent("press-1", UrlOf(north), folder["north"], s_sample, log);
-        await using var second = new JoinedAgent("press-2", UrlOf(south), folder["south"], s_sample, log);
+        await using var fleet = await StartFleetAsync();
+        await using var north = await StartAsync(fleet, "press-1", "press-2");
+        await using var south = await StartAsync(fleet, "press-2", "press-1");
+        await using var first = new JoinedAgent("press-1", UrlOf(north.Broker), folder["north"], s_sample, log);
+        await using var second = new JoinedAgent("press-2", UrlOf(south.Broker), folder["south"], s_sample, log);
+        await using var person = await VisitAsync(fleet);
         using var stopping = new CancellationTokenSource();
         string[] broker = ["--broker", UrlOf(fleet)];
         var controller = FlameEdgeHost.RunAsync(
@@ -37,10 +37,18 @@ public sealed class BridgeTests
                 "--set",
                 "datasets.presses.devices=[press-1, press-2]",
                 "--set",
-                "rounds={ count: 2, quorum: all, deadline: 10m }",
+                "rounds={ count: 40, quorum: all, deadline: 10m }",
             ];
-            var outcome = await Outcome.OfAsync(["job", "submit", s_sample, "--watch", "--timeout", "120", .. settings, .. broker]);
+            var job = Outcome.OfAsync(["job", "submit", s_sample, "--watch", "--timeout", "120", .. settings, .. broker]);
+            var round = person.Feed.WatchAsync(["flameedge/job/+/+/round"], stopping.Token).FirstAsync(stopping.Token).AsTask();
+            await Eventually.HoldsAsync(() => round.IsCompletedSuccessfully, log.ToString);
 
+            north.Line.Cut();
+            south.Line.Cut();
+
+            Assert.False(job.IsCompleted, "the job has ended before the cut");
+            await Eventually.HoldsAsync(() => job.IsCompleted, log.ToString);
+            var outcome = await job;
             Assert.True(outcome.Code == ExitCode.Ok, $"{outcome}\n{log}");
             Assert.Contains("completed", outcome.Output, StringComparison.Ordinal);
         }
@@ -54,7 +62,7 @@ public sealed class BridgeTests
     [Fact]
     public void No_topic_goes_both_ways()
     {
-        var filters = File.ReadLines(s_file)
+        var filters = ShippedLines
             .Select(static line => line.TrimStart('#').Split(' '))
             .Where(static words => words[0] == "topic")
             .ToLookup(static words => words[2], static words => words[1].Split('/'), StringComparer.Ordinal);
@@ -67,16 +75,5 @@ public sealed class BridgeTests
 
         static bool Overlap((string Sent, string Received) level) =>
             level.Sent == level.Received || level is ("+" or "#", _) or (_, "+" or "#");
-    }
-
-    private static string UrlOf(Mosquitto broker) => $"mqtt://127.0.0.1:{broker.Port}";
-
-    // Replaces only what the file asks its reader to replace.
-    private static Task<Mosquitto> StartSiteAsync(Mosquitto fleet, string agent, string peer)
-    {
-        var lines = File.ReadLines(s_file)
-            .Select(line => line.StartsWith("address ", StringComparison.Ordinal) ? $"address 127.0.0.1:{fleet.Port}" : line)
-            .Select(line => line.Replace("gw-1", agent, StringComparison.Ordinal).Replace("gw-2", peer, StringComparison.Ordinal));
-        return Mosquitto.StartAsync(new MosquittoSetup { More = [.. lines] });
     }
 }

@@ -1,0 +1,91 @@
+using System.Text;
+using FlameEdge.Mqtt;
+using FlameEdge.Testing;
+using static FlameEdge.Cli.Tests.Fleet.BridgedSite;
+
+namespace FlameEdge.Cli.Tests.Fleet;
+
+/// <summary>What people and an agent send while the line of <c>brokers/mosquitto/bridge.conf</c> is cut arrives afterwards.</summary>
+[Trait("group", "broker")]
+public sealed class BridgeCutTests : IDisposable
+{
+    private const string Ovens = "flameedge/live/gw-1/ovens";
+
+    // By default, mosquitto keeps 1000 messages for a client.
+    private const int ManyMessages = 1500;
+
+    private const string Configuration = """
+        { "telemetry": [{ "name": "ovens", "filter": "hall/+", "deviceLevel": 1, "fields": ["heat"], "window": { "samples": 1 },
+                          "features": ["mean"], "classes": ["good", "burnt"] }],
+          "monitors": [{ "dataset": "ovens", "silentAfter": "1h", "limits": [{ "field": "heat", "above": 300 }] }] }
+        """;
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly TestOutput _log = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _folder.Dispose();
+        _log.Dispose();
+    }
+
+    [Fact]
+    public async Task A_command_and_an_answer_that_are_sent_during_a_cut_take_effect()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var site = await StartAsync(fleet);
+        await using var sensors = await VisitAsync(site.Broker);
+        await using var person = await VisitAsync(fleet);
+        await using var agent = Join(site);
+        await UntilAsync(person, $"{Ovens}/oven-1/state", "oven-1", () => SendAsync(sensors, "hall/oven-1", """{"heat":220}"""));
+        await UntilAsync(person, $"{Ovens}/oven-2/state", "oven-2", () => SendAsync(sensors, "hall/oven-2", """{"heat":220}"""));
+
+        site.Line.Cut(staysDown: true);
+        await SendAsync(person, $"{Ovens}/oven-1/command", "pause 8h");
+        await SendAsync(person, $"{Ovens}/oven-2/answer", "burnt");
+        site.Line.Restore();
+
+        await UntilAsync(person, $"{Ovens}/oven-1/state", "\"paused\":\"");
+        await UntilAsync(person, $"{Ovens}/oven-2/state", "\"class\":\"burnt\"");
+    }
+
+    [Fact]
+    public async Task An_alarm_that_begins_late_in_a_cut_reaches_the_fleet()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var site = await StartAsync(fleet);
+        await using var sensors = await VisitAsync(site.Broker);
+        await using var person = await VisitAsync(fleet);
+        await using var agent = Join(site);
+        await UntilAsync(person, $"{Ovens}/oven-1/state", "oven-1", () => SendAsync(sensors, "hall/oven-1", """{"heat":220}"""));
+
+        site.Line.Cut(staysDown: true);
+        var others = Enumerable.Range(0, ManyMessages).Select(static number => $"{Ovens}/other-{number}/state");
+        await Task.WhenAll(others.Select(topic => sensors.PublishAsync(topic, "{}"u8.ToArray(), retain: true, Stop)));
+        await UntilAsync(sensors, $"{Ovens}/oven-1/alarm", "heat", () => SendAsync(sensors, "hall/oven-1", """{"heat":400}"""));
+        site.Line.Restore();
+
+        await UntilAsync(person, $"{Ovens}/oven-1/alarm", "heat");
+    }
+
+    private static Task SendAsync(MqttSession client, string topic, string text) =>
+        client.PublishAsync(topic, Encoding.UTF8.GetBytes(text), retain: false, Stop);
+
+    private static Task UntilAsync(MqttSession client, string topic, string text, Func<Task>? send = null) =>
+        Eventually.RepeatAsync(
+            send ?? (static () => Task.CompletedTask),
+            client
+                .Feed.WatchAsync([topic], Stop)
+                .FirstAsync(message => Encoding.UTF8.GetString(message.Payload.Span).Contains(text, StringComparison.Ordinal), Stop)
+                .AsTask(),
+            $"{text} on {topic}"
+        );
+
+    private JoinedAgent Join(BridgedSite site)
+    {
+        File.WriteAllText(_folder["agent.json"], Configuration);
+        return new("gw-1", UrlOf(site.Broker), _folder["state"], _folder["data"], _log, "--config", _folder["agent.json"]);
+    }
+}
