@@ -15,6 +15,9 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     /// <summary>The number of rounds that ended with a new model.</summary>
     public int Completed { get; private set; }
 
+    /// <summary>The durations of all rounds together.</summary>
+    public double Seconds { get; private set; }
+
     /// <summary>True if rounds have ended, and none with a new model.</summary>
     public bool HasOnlyFailedRounds => Count > 0 && Completed == 0;
 
@@ -29,6 +32,7 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     public void Add(RoundResult round)
     {
         Count++;
+        Seconds += round.Seconds;
         Completed += round.Outcome == RoundOutcome.Completed ? 1 : 0;
         _newest.Add(round);
         if (_newest.Count > InMemory)

@@ -118,12 +118,13 @@ public abstract class TierAggregator : IRole
         _lower = _context.ChannelOf(FunctionTags.Distribute);
         _upper = _context.ChannelOf(FunctionTags.Fetch);
         _scores = HeldScores.For(_context, _lower);
-        _inbox = new ChannelInbox(_lower, _context.Time, _scores);
+        var traffic = TrafficLedger.Above(_context, _lower);
+        _inbox = new ChannelInbox(_lower, _context.Time, _scores, traffic);
         Open(cancellationToken);
         _feed = new ModelFeed(_upper, _context.Time, (_, round, verdict) => OnVerdict(round, verdict));
         _reader = new ModelReader(_context.DownCodecOf(_upper));
         _writer = new UpdateWriter(_context.UpCodecOf(_upper), _context.State, _context.Worker.Id);
-        _sender = new UpdateSender(_context, _upper);
+        _sender = new UpdateSender(_context, _upper, traffic);
         return Task.CompletedTask;
     }
 

@@ -37,6 +37,8 @@ public abstract class TopAggregator : IRole
     private IChannel? _channel;
     private ChannelInbox? _inbox;
     private HeldScores? _scores;
+    private TrafficLedger? _traffic;
+    private RoundCosts? _costs;
     private ModelWriter? _writer;
     private IOwnUpdates? _ownUpdates;
     private ServerStep? _step;
@@ -190,7 +192,9 @@ public abstract class TopAggregator : IRole
         _module = ModuleTensors.ForCheckpoint(_context.Job.Model, _trainer);
         _channel = _context.ChannelOf(FunctionTags.Distribute);
         _scores = HeldScores.For(_context, _channel);
-        _inbox = new ChannelInbox(_channel, _context.Time, _scores);
+        _traffic = TrafficLedger.Above(_context, _channel);
+        _costs = new RoundCosts(_context, _channel.Endpoint.Channel);
+        _inbox = new ChannelInbox(_channel, _context.Time, _scores, _traffic);
         _writer = new ModelWriter(_context.DownCodecOf(_channel));
         _ownUpdates = Features.UpdatesOf(_context.Job, _trainer);
         _step = new ServerStep(_context.Job, _trainer.Layout, _ownUpdates);
@@ -274,7 +278,6 @@ public abstract class TopAggregator : IRole
         var number = _rounds.Count + 1;
         _cohort = Cohort;
         var start = _context.Time.GetTimestamp();
-        var before = (_channel as IMeteredChannel)?.Traffic ?? default;
         if (_writer!.Held is not null || _budget is not null)
         {
             // Waits for the checkpoint in two cases. First, the checkpoint includes the workers' copy of the model, which is about to
@@ -316,8 +319,9 @@ public abstract class TopAggregator : IRole
 
         _failures = _isValid ? 0 : _failures + 1;
         _modelHash = _model!.ContentHash();
-        var after = (_channel as IMeteredChannel)?.Traffic ?? default;
-        _result = new RoundResult
+        var traffic = _traffic!.Take();
+        var own = traffic.First(entry => entry.Worker == _context.Worker.Id.Value && entry.Channel == _channel!.Endpoint.Channel.Value);
+        var result = new RoundResult
         {
             Round = number,
             Outcome = _isValid ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
@@ -326,8 +330,8 @@ public abstract class TopAggregator : IRole
             Epsilon = SpentWith(_isValid),
             Samples = _collected.Samples,
             Seconds = _context.Time.GetElapsedTime(start).TotalSeconds,
-            BytesUp = after.Received - before.Received,
-            BytesDown = after.Sent - before.Sent,
+            BytesUp = own.Received,
+            BytesDown = own.Sent,
             UpdateBytes = _collected.UpdateBytes,
             ModelBytes = _collected.ModelBytes,
             Base = terms.Base,
@@ -338,6 +342,7 @@ public abstract class TopAggregator : IRole
                 ? script.Verdicts
                 : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
         };
+        _result = _costs!.AddTo(result, HasBegun ? _rounds[^1] : null, traffic, _rounds.Seconds);
     }
 
     private async Task AdvanceModelAsync(CollectedRound collected, OutgoingModel outgoing, CancellationToken cancellationToken)
@@ -524,18 +529,19 @@ public abstract class TopAggregator : IRole
                 ? $"the privacy budget allows no further round: ε is {_budget.EpsilonOf(_budget.ReleasesOf(_rounds)):0.###} "
                     + $"of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
             : _stop!.Reason;
+        var all = await _rounds.AllAsync(cancellationToken);
         IReadOnlyList<string> doubts =
             hasFailed ? []
             : divergence is not null ? [divergence]
-            : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1], _start.Score);
+            : [.. UncountedWorkers.Doubts(_context, all), .. ModelDoubts.Of(_context, HasBegun ? _rounds[^1] : null, _start.Score)];
         var state = hasFailed ? "failed" : "completed";
         var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
-        var all = await _rounds.AllAsync(cancellationToken);
         var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_context.Job, _trainer, end))
         {
             Description = _context.Description,
             Data = _context.Data,
             Doubts = doubts,
+            Delays = RoundDelays.Of(_context.LatestPlan?.Invoke() ?? _context.Plan, all),
             Start = _start.Score,
             Importance = _ownUpdates?.ImportanceOf(_context.Description),
         };

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt;
 
 /// <summary>A worker's end of a channel over MQTT. It maps the worker's presence and packets to topics.</summary>
-internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IChannelDiagnostics, IPacketPort
+internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IPeerMeteredChannel, IChannelDiagnostics, IPacketPort
 {
     // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
@@ -70,6 +70,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     public ChannelTraffic Traffic => _exchange.Traffic;
 
     public ChannelDrops Drops => _exchange.Drops;
+
+    public void CountInto(PeerMeter meter) => _exchange.CountInto(meter);
 
     public long PeakAssemblyBytes => _exchange.PeakAssemblyBytes;
 

@@ -167,5 +167,10 @@ internal static class RunVerb
         {
             output.WriteLine($"before this run: {Figures.Score(result.FormerAccuracy, result.FormerNumbers, null)}");
         }
+
+        if (DelayText.Of(result.Delays) is { } delays)
+        {
+            output.WriteLine(delays);
+        }
     }
 }

@@ -44,6 +44,9 @@ public sealed record JobResult
     /// <summary>All features, ranked by their share of the gains of boosted trees, the largest first. Missing for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
+    /// <summary>The workers that delayed the rounds, the worst first; at most ten. Missing if there are none.</summary>
+    public IReadOnlyList<WorkerDelay>? Delays { get; init; }
+
     /// <summary>All rounds.</summary>
     public required IReadOnlyList<RoundResult> Rounds { get; init; }
 

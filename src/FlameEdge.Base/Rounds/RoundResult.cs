@@ -70,11 +70,22 @@ public sealed record RoundResult
     /// <summary>Duration of the round.</summary>
     public double Seconds { get; init; }
 
-    /// <summary>Bytes that the top aggregator received.</summary>
+    /// <summary>
+    /// Seconds from the start of round 1 until this round's model was made. It includes the time between rounds, but not that of a stop.
+    /// </summary>
+    public double? ElapsedSeconds { get; init; }
+
+    /// <summary>Bytes that the top aggregator received since the previous round ended.</summary>
     public long BytesUp { get; init; }
 
     /// <summary>Bytes that the top aggregator sent. A message to several workers counts once.</summary>
     public long BytesDown { get; init; }
+
+    /// <summary>Bytes at each level of the graph since the previous round ended, by the name of the channel.</summary>
+    public IReadOnlyDictionary<string, ChannelBytes>? Traffic { get; init; }
+
+    /// <summary>Bytes of each worker and channel in all rounds so far. Only the newest round has it.</summary>
+    public IReadOnlyList<WorkerTraffic>? WorkerTraffic { get; init; }
 
     /// <summary>Size of the counted updates.</summary>
     public PayloadBytes UpdateBytes { get; init; } = new(0, 0);
@@ -109,14 +120,15 @@ public sealed record RoundResult
             Verdicts = [],
         };
 
-    /// <summary>The record without its matrices, which only the newest round keeps.</summary>
+    /// <summary>The record without its matrices and the bytes of each worker, which only the newest round keeps.</summary>
     internal RoundResult AsFormer() =>
-        Matrix is null && Numbers is null && Sites is null
+        Matrix is null && Numbers is null && Sites is null && WorkerTraffic is null
             ? this
             : this with
             {
                 Matrix = null,
                 Sites = null,
+                WorkerTraffic = null,
                 Numbers = Numbers is null
                     ? null
                     : [.. NumberSummary.Brief(Numbers).Select(static number => number with { Matrix = null, Spread = null })],

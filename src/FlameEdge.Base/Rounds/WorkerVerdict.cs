@@ -57,6 +57,14 @@ public sealed record WorkerVerdict
     /// <summary>The worker's mean training loss.</summary>
     public double? Loss { get; init; }
 
+    /// <summary>
+    /// Seconds from sending the model until the counted update was complete at its aggregator. The members of a ring share one update.
+    /// </summary>
+    public double? Seconds { get; init; }
+
+    /// <summary>In a ring below an aggregator: seconds until this member was ready for the ring's sum.</summary>
+    public double? RingSeconds { get; init; }
+
     /// <summary>How many model versions old the update was, in an asynchronous job.</summary>
     public int? Staleness { get; init; }
 

@@ -9,7 +9,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>compare</c>: shows the scores of finished runs side by side.</summary>
+/// <summary><c>compare</c>: shows the scores, times and bytes of finished runs side by side.</summary>
 internal static class CompareVerb
 {
     public static Command Create()
@@ -21,10 +21,23 @@ internal static class CompareVerb
         };
         var picture = new Option<string?>("--plot")
         {
-            Description = "a PNG file for the accuracy or the error by round: the first run as a line, the others dashed",
+            Description = "a PNG file for the accuracy or the error: the first run as a line, the others dashed",
             HelpName = "FILE",
         };
-        var verb = new Command("compare", "Show the scores of finished runs side by side.") { folders, picture };
+        var by = new Option<string>("--by")
+        {
+            Description = "the horizontal axis of --plot: the round, the time so far, or the bytes sent up and down so far",
+            DefaultValueFactory = static _ => "round",
+        };
+        by.AcceptOnlyFromAmong("round", "time", "bytes");
+        var verb = new Command("compare", "Show the scores, times and bytes of finished runs side by side.") { folders, picture, by };
+        verb.Validators.Add(given =>
+        {
+            if (given.GetResult(by) is { Implicit: false } && given.GetResult(picture) is null)
+            {
+                given.AddError("--by chooses the axis of a plot: add --plot FILE");
+            }
+        });
         verb.SetAction(parsed =>
         {
             List<(string Name, JobResult Result)> runs =
@@ -35,18 +48,11 @@ internal static class CompareVerb
             ]; // The argument is required.
             var output = parsed.InvocationConfiguration.Output;
             Terminal.Show(output, TableOf(runs));
+            RunCosts.WriteChannels(output, runs);
             if (parsed.GetValue(picture) is { } file)
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file))!); // A file has a folder.
-                var what = MeasureOf(runs);
-                LearningCurvePlot.Write(
-                    file,
-                    $"{what} by round",
-                    what,
-                    [.. runs.Select(run => CurveOf(run, runs.Max(other => other.Result.Rounds.Count)))],
-                    "round",
-                    isShare: what == "accuracy"
-                );
+                Plot(file, runs, parsed.GetValue(by)!); // The option has a default.
                 output.WriteLine($"plot: {file}");
             }
 
@@ -55,9 +61,24 @@ internal static class CompareVerb
         return verb;
     }
 
+    private static void Plot(string file, List<(string Name, JobResult Result)> runs, string by)
+    {
+        var what = MeasureOf(runs);
+        var axis = CostAxis.Of(by, runs.ConvertAll(static run => run.Result));
+        var end = runs.Max(run => axis.Places(run.Result).LastOrDefault());
+        LearningCurvePlot.Write(
+            file,
+            $"{what} by {by}",
+            what,
+            [.. runs.Select(run => CurveOf(run, axis, end))],
+            axis.Label,
+            isShare: what == "accuracy"
+        );
+    }
+
     private static Table TableOf(List<(string Name, JobResult Result)> runs)
     {
-        var table = Terminal.Table("run", MeasureOf(runs), "loss", "rows", "rounds", "sent up");
+        var table = Terminal.Table("run", MeasureOf(runs), "loss", "rows", "rounds", "sent up", "sent down", "time");
         foreach (var (name, result) in runs)
         {
             var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
@@ -69,7 +90,9 @@ internal static class CompareVerb
                 Figures.Score(last?.Loss),
                 $"{last?.EvaluationRows?.ToString() ?? "-"}",
                 $"{result.Rounds.Count(static round => round.Round > 0)}",
-                Figures.Bytes(result.Rounds.Sum(round => round.BytesUp))
+                Figures.Bytes(result.Rounds.Sum(RunCosts.Up)),
+                Figures.Bytes(result.Rounds.Sum(RunCosts.Down)),
+                Figures.Seconds(RunCosts.SecondsUntil(result).LastOrDefault())
             );
         }
 
@@ -95,21 +118,25 @@ internal static class CompareVerb
             ? first.Mae
             : round.Accuracy ?? round.Metrics?.Values.Cast<double?>().FirstOrDefault() ?? round.Loss;
 
-    // A run of one round is a baseline, such as an untrained model. It is drawn as a level line over all rounds.
-    private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf(
+    // A run of one round is a baseline, such as an untrained model. It is drawn as a level line to the end of the axis.
+    private static (string Name, IReadOnlyList<double> Places, IReadOnlyList<double> Accuracies) CurveOf(
         (string Name, JobResult Result) run,
-        int last
+        CostAxis axis,
+        double end
     )
     {
-        List<(double Round, double Accuracy)> points =
+        List<(double Place, double Accuracy)> points =
         [
-            .. run.Result.Rounds.Where(round => ScoreOf(round) is not null).Select(round => ((double)round.Round, ScoreOf(round)!.Value)),
+            .. run
+                .Result.Rounds.Zip(axis.Places(run.Result))
+                .Where(static one => ScoreOf(one.First) is not null)
+                .Select(static one => (one.Second, ScoreOf(one.First)!.Value)),
         ]; // Rounds without a score were filtered out, so the score is not null.
         if (points is [var only])
         {
-            points.Add((last, only.Accuracy));
+            points.Add((end, only.Accuracy));
         }
 
-        return (Path.GetFileName(run.Name), [.. points.Select(point => point.Round)], [.. points.Select(point => point.Accuracy)]);
+        return (Path.GetFileName(run.Name), [.. points.Select(point => point.Place)], [.. points.Select(point => point.Accuracy)]);
     }
 }

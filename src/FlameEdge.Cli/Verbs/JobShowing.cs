@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Learning;
+using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
@@ -83,6 +85,11 @@ internal sealed class JobShowing(
         var workers = await JobWorkers.ReadAsync(session, status, cancellationToken);
         WriteWorkers(output, status, workers);
         WriteSites(output, status, workers);
+        if (DelayText.Of(status.Delays) is { } delays)
+        {
+            output.WriteLine(PlainText.Of(delays));
+        }
+
         WorthText.Write(output, status.Matrix, status.Importance);
         VersionTable.Write(output, status);
     }

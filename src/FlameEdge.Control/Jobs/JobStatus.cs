@@ -49,6 +49,9 @@ public sealed record JobStatus
     /// <summary>The ten features that boosted trees learned most from, once the job has ended. Left out if they do not fit.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
+    /// <summary>The three workers that delayed the rounds most, once the job has ended. Left out if they do not fit.</summary>
+    public IReadOnlyList<WorkerDelay>? Delays { get; init; }
+
     /// <summary>Number of workers by phase; <c>unplaced</c> if no agent has them.</summary>
     public IReadOnlyDictionary<string, int> Workers
     {

@@ -35,6 +35,9 @@ public sealed record JobEnd(
     /// <summary>Why the model may be of no use, or why its score means little. Empty for a job that failed.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 
+    /// <summary>The workers that delayed the rounds, the worst first; null if there are none.</summary>
+    public IReadOnlyList<WorkerDelay>? Delays { get; init; }
+
     /// <summary>All features, ranked by their share of the gains of boosted trees, the largest first; null for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 }

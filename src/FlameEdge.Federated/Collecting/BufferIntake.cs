@@ -188,7 +188,8 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
         }
 
         // The update is stored first, so that every update in the buffer is also in the state.
-        var since = step.Updates.Choice is null ? null : sinceSent(worker);
+        var age = sinceSent(worker);
+        var since = step.Updates.Choice is null ? null : age;
         var update = new StoredUpdate
         {
             Member = worker.Value,
@@ -199,6 +200,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
             Order = ModelTickets.OrderOf(number, head.Ticket),
             Staleness = staleness,
             Plan = head.Plan,
+            Seconds = age is { } time ? RoundCosts.SecondsOf(time) : null,
             Effort = since is { } taken ? new(taken.TotalSeconds, body.Length, head.Trained ?? 0) : null,
             Report = head.HasReport ? report : null,
             Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,

@@ -9,6 +9,9 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>The updates of one round: those that were added to the sum, and the reasons why others were not.</summary>
 internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> cohort, int length)
 {
+    /// <summary>The reason in the verdict on a worker that was not asked.</summary>
+    public const string NotSelected = "it was not selected for this round";
+
     private readonly Dictionary<WorkerId, StoredUpdate> _last = [];
     private readonly Dictionary<WorkerId, long> _samplesByWorker = [];
     private readonly List<StoredUpdate> _counted = [];
@@ -25,6 +28,12 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
 
     /// <summary>The running sum of the updates, if they are summed as they arrive.</summary>
     public ExactSum? Sum { get; init; }
+
+    /// <summary>Measures the time of a synchronous round; null for an asynchronous step.</summary>
+    public RoundClock? Clock { get; init; }
+
+    /// <summary>The seconds since a synchronous round began.</summary>
+    public double? Seconds => Clock is null ? null : RoundCosts.SecondsOf(Clock.Elapsed);
 
     /// <summary>True for an asynchronous step, which ends as soon as it has enough updates.</summary>
     public bool IsAsynchronous { get; init; }
@@ -223,7 +232,14 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         var group = Groups.Of(worker);
         if (_senderByGroup.TryGetValue(group, out var leader))
         {
-            return _last[leader].Report?.Find(verdict => verdict.Worker == worker.Value) ?? Unheard("its group did not report it");
+            var reported = _last[leader].Report?.Find(verdict => verdict.Worker == worker.Value);
+            return reported is { Verdict: Verdict.Counted }
+                ? reported with
+                {
+                    Seconds = _last[leader].Seconds,
+                    RingSeconds = reported.Seconds,
+                }
+                : reported ?? Unheard("its group did not report it");
         }
 
         return _seen.Contains(worker) || !_seen.Any(other => Groups.Of(other) == group)
@@ -249,6 +265,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
                 Verdict = Verdict.Counted,
                 Samples = _samplesByWorker[worker],
                 Loss = update.Loss,
+                Seconds = update.Seconds,
                 Staleness = update.Order > 0 ? update.Staleness : null,
             };
         }
@@ -256,7 +273,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         var (verdict, reason) =
             _refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
             : _abstained.TryGetValue(worker, out why) ? (Verdict.NotSelected, why)
-            : Choice?.Has(worker) == false ? (Verdict.NotSelected, "it was not selected for this round")
+            : Choice?.Has(worker) == false ? (Verdict.NotSelected, NotSelected)
             : isPresent && _counted.Count >= Goal ? (Verdict.Surplus, $"the round already had its {Goal} updates")
             : isPresent
                 ? (

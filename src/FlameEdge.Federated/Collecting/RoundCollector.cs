@@ -162,6 +162,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
             Absences = context.Absences,
             Groups = groups,
             Sum = _sum,
+            Clock = clock,
             Choice = choice,
             Replicas = ReplicaSets.Of(context, inbox.Source),
             Replayed = context.Replay is { } script ? cohort.Count(script.Hostile(terms.Round).Contains) : null,

@@ -168,6 +168,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since
                 ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0)
                 : null,
+            Seconds = round.Seconds,
             Plan = head.Plan,
             Blob = string.Empty,
             Report = head.HasReport ? report : null,
@@ -198,11 +199,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
         if (!required.Contains(worker))
         {
-            return Refuse(
-                round,
-                worker,
-                context.Replay is null ? "it was not selected for this round" : "not counted in the run that is replayed"
-            );
+            return Refuse(round, worker, context.Replay is null ? CollectedRound.NotSelected : "not counted in the run that is replayed");
         }
 
         if (round.Groups.HasRings && !round.Groups.Accounts(worker, report, head.Samples))

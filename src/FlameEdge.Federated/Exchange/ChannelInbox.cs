@@ -23,14 +23,17 @@ internal sealed class ChannelInbox : IAsyncDisposable
     private readonly Signal _arrived = new();
     private readonly TimeProvider _time;
     private readonly HeldScores? _scores;
+    private readonly TrafficLedger? _traffic;
     private readonly TaskGroup _pump;
 
     /// <param name="scores">Receives scores in any step of the role; null if none are sent.</param>
-    public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null)
+    /// <param name="traffic">Receives traffic reports in any step of the role; null if none are sent.</param>
+    public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null, TrafficLedger? traffic = null)
     {
         Source = channel;
         _time = time;
         _scores = scores;
+        _traffic = traffic;
         _pump = new TaskGroup(Close);
         _pump.AddOnPool(PumpAsync);
     }
@@ -152,7 +155,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
     {
         await foreach (var item in Source.ReceiveAsync(stopping))
         {
-            if (item is not MessageArrived message || _scores?.Take(message) != true)
+            if (item is not MessageArrived message || (_scores?.Take(message) != true && _traffic?.Accept(message) != true))
             {
                 await _queue.Writer.WriteAsync(item, stopping);
                 _arrived.Send();

@@ -55,6 +55,9 @@ internal sealed record Checkpoint
     /// record omits to stay small.
     /// </summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    /// <summary>The bytes of each worker up to this round, which the round's record omits to stay small.</summary>
+    public IReadOnlyList<WorkerTraffic>? WorkerTraffic { get; init; }
 }
 
 /// <summary>A run as loaded from its newest intact checkpoint.</summary>
@@ -103,6 +106,7 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
                                 {
                                     Matrix = checkpoint.Matrix,
                                     Numbers = checkpoint.Numbers ?? round.Numbers,
+                                    WorkerTraffic = checkpoint.WorkerTraffic,
                                 }
                                 : round
                         ),
@@ -144,14 +148,10 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
         CancellationToken cancellationToken
     )
     {
+        var whole = checkpoint with { Matrix = round?.Matrix, Numbers = round?.Numbers, WorkerTraffic = round?.WorkerTraffic };
         var changes = new List<StateChange>(also)
         {
-            new(
-                Collection,
-                KeyOf(checkpoint.Round),
-                FederatedJson.Write(checkpoint with { Matrix = round?.Matrix, Numbers = round?.Numbers }, FederatedJson.Default.Checkpoint),
-                IsManifest: true
-            ),
+            new(Collection, KeyOf(checkpoint.Round), FederatedJson.Write(whole, FederatedJson.Default.Checkpoint), IsManifest: true),
         };
         if (round is not null)
         {

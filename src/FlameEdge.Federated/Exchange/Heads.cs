@@ -142,6 +142,7 @@ internal sealed record EndHead(string Run, string State, string? Reason);
 [JsonSerializable(typeof(System.Text.Json.JsonElement))]
 [JsonSerializable(typeof(RoundResult))]
 [JsonSerializable(typeof(List<WorkerVerdict>))]
+[JsonSerializable(typeof(TrafficReport))]
 internal sealed partial class FederatedJson : JsonSerializerContext
 {
     public static byte[] Write<T>(T value, JsonTypeInfo<T> type) => JsonSerializer.SerializeToUtf8Bytes(value, type);

@@ -9,9 +9,11 @@ using Polly;
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>Sends a stored update to the aggregator, and repeats it until the aggregator's transport has it or the round is over.</summary>
-internal sealed class UpdateSender(RoleContext context, IChannel channel)
+/// <param name="traffic">The bytes of the workers below, which are sent with each report; null if there are no such workers.</param>
+internal sealed class UpdateSender(RoleContext context, IChannel channel, TrafficLedger? traffic = null)
 {
     private readonly ResiliencePipeline _retry = ChannelRetry.On(context.Time);
+    private TrafficReport? _unconfirmed;
 
     /// <summary>
     /// Returns true when the update is delivered, which happens only after <paramref name="kept"/> completes. Returns false if
@@ -43,7 +45,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         {
             if (report is not null)
             {
-                await channel.SendAsync(to, Report(round, report), token);
+                await Task.WhenAll(channel.SendAsync(to, Report(round, report), token), SendTrafficAsync(to, round, token));
             }
 
             await channel.SendAsync(to, Update(round, head, body, kept), token);
@@ -74,6 +76,37 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         catch (ChannelException)
         {
             // The receiver is offline.
+        }
+    }
+
+    // A report that may have arrived is repeated unchanged, so that the receiver recognizes it.
+    private async Task SendTrafficAsync(WorkerId to, int round, CancellationToken cancellationToken)
+    {
+        if (_unconfirmed is not null)
+        {
+            await DeliverAsync(_unconfirmed);
+        }
+
+        if (traffic?.Take() is [_, ..] bytes)
+        {
+            await DeliverAsync(new(Guid.NewGuid().ToString("n"), bytes));
+        }
+
+        async Task DeliverAsync(TrafficReport report)
+        {
+            _unconfirmed = report;
+            var body = new ReadOnlySequence<byte>(FederatedJson.Write(report, FederatedJson.Default.TrafficReport));
+            await channel.SendAsync(
+                to,
+                new Message
+                {
+                    Kind = MessageKind.Traffic,
+                    Round = round,
+                    Body = body,
+                },
+                cancellationToken
+            );
+            _unconfirmed = null;
         }
     }
 

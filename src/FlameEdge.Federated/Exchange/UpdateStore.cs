@@ -48,6 +48,9 @@ internal sealed record StoredUpdate
     /// <summary>The losses that the worker's sampler reported; null without a sampler.</summary>
     public Sampling.FedBalancerReport? Sampled { get; init; }
 
+    /// <summary>Seconds from sending the model until the whole update arrived; null if that is unknown.</summary>
+    public double? Seconds { get; init; }
+
     /// <summary>The worker's time and traffic in the round, if a selector or sampler uses them; otherwise null.</summary>
     public Effort? Effort { get; init; }
 

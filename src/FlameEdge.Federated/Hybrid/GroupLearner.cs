@@ -133,6 +133,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             HasReport = true,
         };
         var part = new GroupPart(head, [.. outcome.Verdicts]);
+        _uplink.Traffic.Add(outcome.Traffic);
         await DoneAsync(outcome, part, cancellationToken);
         return (Standing.Base, FederatedJson.Write(part, HybridJson.Default.GroupPart));
     }

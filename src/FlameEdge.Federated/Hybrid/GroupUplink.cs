@@ -37,10 +37,14 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         );
         _reader = new ModelReader(context.DownCodecOf(channel));
         _writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);
-        _sender = new UpdateSender(context, channel);
+        Traffic = new TrafficLedger(context);
+        _sender = new UpdateSender(context, channel, Traffic);
         _asking = new(BackgroundLog.Of(context, "waiting for its group's model"));
         _sending = new(BackgroundLog.Of(context, "sending its group's update"));
     }
+
+    /// <summary>The bytes of the group's members, which are sent with the next update.</summary>
+    public TrafficLedger Traffic { get; }
 
     /// <summary>True while this member has joined the channel.</summary>
     public bool IsJoined { get; private set; }

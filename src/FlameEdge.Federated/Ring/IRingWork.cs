@@ -46,6 +46,9 @@ internal sealed record RingOutcome(string Run, RingAttempt Attempt, IReadOnlyLis
     /// <summary>The round that the sum ends.</summary>
     public required int Round { get; init; }
 
+    /// <summary>The bytes of each member since the last sum; empty except at the coordinator.</summary>
+    public IReadOnlyList<WorkerTraffic> Traffic { get; init; } = [];
+
     /// <summary>The sample-weighted mean of the reported training losses, in nats; null if no member reported one.</summary>
     public double? Loss
     {

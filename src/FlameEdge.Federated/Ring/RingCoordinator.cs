@@ -86,6 +86,7 @@ internal sealed class RingCoordinator(
     /// <summary>Takes a member's <see cref="RingHead.Done"/> or <see cref="RingHead.Broken"/>.</summary>
     public void TakeResult(WorkerId from, RingHead head)
     {
+        link.NoteTraffic(from, head);
         if (sum.Own is not { } own || !sum.IsCurrent(head) || !own.Members.Contains(from))
         {
             return;
@@ -141,6 +142,7 @@ internal sealed class RingCoordinator(
             && !round.Refused.ContainsKey(member.Worker)
             && (member.Worker == link.Self || link.Present.ContainsKey(member.Worker))
         );
+        ready.ForEach(member => round.SawReady(member.Worker));
         var resolved = ready.Count + level.Count(member => member.Place.Refusal is not null) + round.Refused.Count;
         var isRestOffline = hasGathered && resolved >= link.Present.Count + 1;
         if (ready.Count < Quorum || !(resolved >= link.Size || isRestOffline || round.Age >= round.Deadline))
@@ -182,7 +184,11 @@ internal sealed class RingCoordinator(
 
         CrashPoint.Reach("ring-agreed");
         var run = work.Standing.Run.Length > 0 ? work.Standing.Run : Guid.NewGuid().ToString("n");
-        var outcome = new RingOutcome(run, whole, round.Verdicts(whole, table), round.Age.TotalSeconds) { Round = work.Standing.Round + 1 };
+        var outcome = new RingOutcome(run, whole, round.Verdicts(whole, table), round.Age.TotalSeconds)
+        {
+            Round = work.Standing.Round + 1,
+            Traffic = link.TakeTraffic(),
+        };
 
         // The head names the state before the sum, so it is made first.
         var head = link.Head(RingHead.Commit) with { Order = whole.Order, Coordinator = link.Self.Value, Run = run };

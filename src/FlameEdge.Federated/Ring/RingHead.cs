@@ -75,6 +75,12 @@ internal sealed record RingHead
 
     /// <summary>Mean training loss, nats.</summary>
     public double? Loss { get; init; }
+
+    /// <summary>In <see cref="Done"/>, the bytes that the sender has sent in the ring since its last such message.</summary>
+    public long? Sent { get; init; }
+
+    /// <summary>In <see cref="Done"/>, the bytes that it has received in that time.</summary>
+    public long? Received { get; init; }
 }
 
 /// <summary>Source-generated JSON for the ring's messages.</summary>

@@ -31,16 +31,17 @@ internal sealed class RingLearner : IRingWork, IDisposable
     private readonly ServerStep _step;
     private readonly StartScoring _start;
     private readonly ModuleTensors? _module;
+    private readonly RoundCosts _costs;
     private ParameterSet _model;
     private List<RoundResult> _rounds = [];
     private string _run = string.Empty;
-    private ChannelTraffic _before;
 
     private RingLearner(RoleContext context, IChannel channel, LocalTraining training, Dataset? evaluation)
     {
         _context = context;
         _channel = channel;
         _training = training;
+        _costs = new RoundCosts(context, channel.Endpoint.Channel);
         _evaluation = evaluation;
         _start = new StartScoring(context);
         _checkpoints = new Checkpoints(context.State, context.Worker.Id);
@@ -92,11 +93,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
     }
 
     /// <inheritdoc/>
-    public Task<RingChange> TrainAsync(CancellationToken cancellationToken)
-    {
-        _before = (_channel as IMeteredChannel)?.Traffic ?? default;
-        return _training.TrainAsync(_model, _rounds.Count + 1, cancellationToken);
-    }
+    public Task<RingChange> TrainAsync(CancellationToken cancellationToken) =>
+        _training.TrainAsync(_model, _rounds.Count + 1, cancellationToken);
 
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot()
@@ -131,6 +129,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         var former = Standing.Round;
         _run = standing.Run;
         _rounds = history;
+        _costs.Restart();
         _model = _step.Resume(kept);
         await SaveAsync(kept, _checkpoints.Replace(former, history), cancellationToken);
         Standing = standing;
@@ -142,7 +141,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
         var (next, kept, hash) = Next(outcome);
-        var after = (_channel as IMeteredChannel)?.Traffic ?? default;
+        var ownBytes = outcome.Traffic.FirstOrDefault(entry => entry.Worker == _context.Worker.Id.Value);
         var result = new RoundResult
         {
             Round = outcome.Round,
@@ -151,12 +150,13 @@ internal sealed class RingLearner : IRingWork, IDisposable
             Norm = ParameterMath.Norm(next.Values),
             Samples = outcome.Attempt.Total,
             Seconds = outcome.Seconds,
-            BytesUp = after.Received - _before.Received,
-            BytesDown = after.Sent - _before.Sent,
+            BytesUp = ownBytes?.Received ?? 0,
+            BytesDown = ownBytes?.Sent ?? 0,
             Base = _model.ContentHash(),
             Model = next.ContentHash(),
             Verdicts = outcome.Verdicts,
         };
+        result = _costs.AddTo(result, _rounds.LastOrDefault(), outcome.Traffic, _rounds.Sum(static round => round.Seconds));
         if (_evaluation is not null)
         {
             Trainer.Load(next.Values);
@@ -195,6 +195,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
             );
         }
 
+        _costs.Restart();
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
     }
 
@@ -214,7 +215,9 @@ internal sealed class RingLearner : IRingWork, IDisposable
         // Another member may have scored the last round on its own rows.
         var hasSameRows = _training.Loop is null && (_context.HasAllData || _context.Job.Evaluation is not null);
         var start = hasSameRows ? _start.Score : _rounds.LastOrDefault()?.Start;
-        var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault(), start) : [];
+        IReadOnlyList<string> doubts = reason is null
+            ? [.. UncountedWorkers.Doubts(_context, _rounds), .. ModelDoubts.Of(_context, _rounds.LastOrDefault(), start)]
+            : [];
         var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, exporter);
         _context.Observer.JobEnded(
             _context.Worker.Id,
@@ -223,6 +226,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 Description = _context.Description,
                 Data = _context.Data,
                 Doubts = doubts,
+                Delays = RoundDelays.Of(_context.LatestPlan?.Invoke() ?? _context.Plan, _rounds),
                 Start = start,
             }
         );

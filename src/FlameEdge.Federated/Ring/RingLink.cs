@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -16,6 +17,8 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     // The largest accepted jump in the sequence numbers of sums, so that they cannot overflow.
     private const int LargestLeap = 1 << 20;
     private readonly BackgroundSends _sends = new(channel, context.Time, context.Logger, stopping);
+    private readonly TrafficGauge _own = new(channel);
+    private readonly TrafficLedger _traffic = new(context);
 
     public ChannelInbox Inbox { get; } = new(channel, context.Time);
 
@@ -55,6 +58,24 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
 
     /// <summary>Creates a head with this member's progress.</summary>
     public RingHead Head(string kind) => new() { Kind = kind, Standing = work.Standing };
+
+    /// <summary>Creates the head that reports a complete sum, with this member's bytes since its last one.</summary>
+    public RingHead Done(string hash)
+    {
+        var bytes = _own.Take();
+        return Head(RingHead.Done) with { Hash = hash, Sent = bytes.Sent, Received = bytes.Received };
+    }
+
+    /// <summary>At the coordinator: records the bytes that a member's head reports.</summary>
+    public void NoteTraffic(WorkerId member, RingHead head) =>
+        _traffic.Add(head is { Sent: { } sent, Received: { } received } ? [EntryOf(member, new(sent, received))] : []);
+
+    /// <summary>At the coordinator: returns the bytes of all members since the last call.</summary>
+    public IReadOnlyList<WorkerTraffic> TakeTraffic()
+    {
+        _traffic.Add([EntryOf(Self, _own.Take())]);
+        return _traffic.Take();
+    }
 
     /// <summary>Sends to the running incarnation of a member while <paramref name="isWanted"/>, called on any thread, is true.</summary>
     public void Send(WorkerId to, RingHead head, ReadOnlySequence<byte> body, Func<bool> isWanted)
@@ -98,4 +119,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
         await _sends.DisposeAsync();
         await Inbox.DisposeAsync();
     }
+
+    private WorkerTraffic EntryOf(WorkerId member, ChannelTraffic bytes) =>
+        new(member.Value, channel.Endpoint.Channel.Value, bytes.Sent, bytes.Received);
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Federated.Collecting;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -9,6 +10,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
 {
     private readonly HashSet<WorkerId> _seen = [];
     private readonly Dictionary<WorkerId, string> _refused = [];
+    private readonly Dictionary<WorkerId, double> _readyAfter = [];
     private long _openedAt = context.Time.GetTimestamp();
 
     /// <summary>How long the ring waits for its members' changes, and then for their sum.</summary>
@@ -24,6 +26,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
     public void Open()
     {
         _refused.Clear();
+        _readyAfter.Clear();
         _seen.Clear();
         _seen.UnionWith(link.Present.Keys);
         _openedAt = context.Time.GetTimestamp();
@@ -35,6 +38,9 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
 
     /// <summary>Records that a member has come online.</summary>
     public void Saw(WorkerId member) => _seen.Add(member);
+
+    /// <summary>Records that a member's change is ready. The first time counts.</summary>
+    public void SawReady(WorkerId member) => _readyAfter.TryAdd(member, RoundCosts.SecondsOf(Age));
 
     /// <summary>Excludes a member from the round's further sums.</summary>
     public void Refuse(WorkerId member, string reason) => _refused[member] = reason;
@@ -58,6 +64,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
                 Verdict = Verdict.Counted,
                 Samples = samples,
                 Loss = place?.Loss,
+                Seconds = _readyAfter.TryGetValue(member, out var seconds) ? seconds : null,
             };
         }
 

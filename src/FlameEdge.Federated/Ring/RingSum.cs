@@ -168,7 +168,7 @@ internal sealed class RingSum(RingLink link, IRingWork work, RingRound round) : 
         whole.Done.Add(link.Self);
         if (whole.Coordinator != link.Self)
         {
-            Send(whole, whole.Coordinator, link.Head(RingHead.Done) with { Hash = whole.Hash() });
+            Send(whole, whole.Coordinator, link.Done(whole.Hash()));
         }
     }
 }

@@ -50,7 +50,11 @@ internal sealed class SecureAttempt
         _needed = Math.Max(_threshold, quorum);
         _ring = new MaskedRing(64, spec.FractionBits);
         _numbers = new ulong[layout.Length];
-        Round = new CollectedRound(terms, cohort, layout.Length) { Sum = new ExactSum(layout.Length, terms.Step) };
+        Round = new CollectedRound(terms, cohort, layout.Length)
+        {
+            Sum = new ExactSum(layout.Length, terms.Step),
+            Clock = new(context.Time, context.Job.Rounds.Deadline),
+        };
     }
 
     public CollectedRound Round { get; }
@@ -202,6 +206,7 @@ internal sealed class SecureAttempt
             Run = head.Run,
             Base = head.Base,
             Samples = head.Samples,
+            Seconds = Round.Seconds,
             Blob = string.Empty,
         };
     }

@@ -7,8 +7,8 @@ namespace FlameEdge.Federated.Stopping;
 /// <param name="Blob">The blob of its checkpoint; null until that is stored.</param>
 internal sealed record KeptRound(RoundResult Record, string? Blob = null)
 {
-    /// <summary>Leaves out the verdicts, which would make each checkpoint of a large fleet long.</summary>
-    public static KeptRound Of(RoundResult round, string? blob) => new(round with { Verdicts = [] }, blob);
+    /// <summary>Leaves out the lists of workers, which would make each checkpoint of a large fleet long.</summary>
+    public static KeptRound Of(RoundResult round, string? blob) => new(round with { Verdicts = [], WorkerTraffic = null }, blob);
 
     /// <summary>The record of another round, with the model and the scores of this one.</summary>
     public RoundResult Into(RoundResult round) =>

@@ -108,6 +108,7 @@ internal sealed class RunResults(
             Model = end.Model.ContentHash(),
             Data = end.Data is { } data ? JsonElement.Parse(DescriptionText.Write(data)) : null,
             Importance = end.Importance,
+            Delays = end.Delays,
             FormerAccuracy = end.Start?.Accuracy,
             FormerNumbers = end.Start?.Numbers,
             Rounds = end.Rounds,

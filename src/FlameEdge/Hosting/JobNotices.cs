@@ -121,7 +121,8 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         };
         var scored = bare with { FormerNumbers = end.Start?.Numbers };
         var whole = scored with { Importance = end.Importance?.Take(FeatureShare.MaxPosted).Select(Short).ToList() };
-        Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(scored), () => Json(bare)]));
+        var timed = whole with { Delays = end.Delays?.Take(WorkerDelay.MaxNamed).ToList() };
+        Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(timed), () => Json(whole), () => Json(scored), () => Json(bare)]));
     }
 
     /// <summary>Publishes the remaining messages, within a time limit.</summary>
@@ -216,6 +217,9 @@ public sealed record StateNotice(string State, int Round, int Rounds, string? Ru
 
     /// <summary>The ten features that boosted trees learned most from, once the run is over. Left out if they do not fit.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
+
+    /// <summary>The three workers that delayed the rounds most, once the run is over. Left out if they do not fit.</summary>
+    public IReadOnlyList<WorkerDelay>? Delays { get; init; }
 }
 
 /// <summary>The newest round in brief.</summary>

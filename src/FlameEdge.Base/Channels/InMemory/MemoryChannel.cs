@@ -7,7 +7,7 @@ namespace FlameEdge.Channels.InMemory;
 /// <summary>
 /// A worker's end of an in-memory channel. Messages are copied, as a network would, so a sender may reuse its buffers at once.
 /// </summary>
-internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
+internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel, IPeerMeteredChannel
 {
     private readonly MemoryHub _hub;
     private readonly PlacementDictionary _placement;
@@ -25,6 +25,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     private bool _isDisposed;
     private long _sent;
     private long _received;
+    private volatile PeerMeter? _meter;
 
     public MemoryChannel(MemoryHub hub, ChannelEndpoint endpoint, int capacity)
     {
@@ -48,6 +49,8 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     }
 
     public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
+
+    public void CountInto(PeerMeter meter) => _meter = meter;
 
     public Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
@@ -91,8 +94,10 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         MessageLimits.Require(message);
         await (message.Until ?? Task.CompletedTask).WaitAsync(cancellationToken);
         var presence = Find(to);
-        await HandAsync(presence, new SharedCopy(message, holders: 1), cancellationToken);
+
+        // Counted first, because the answer may arrive before this method continues.
         Interlocked.Add(ref _sent, SizeOf(message));
+        await HandAsync(presence, new SharedCopy(message, holders: 1), cancellationToken);
     }
 
     public async Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken)
@@ -270,6 +275,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
             throw Gone(presence.Peer.Worker);
         }
 
+        _meter?.Add(presence.Peer.Worker, SizeOf(copy.Message), 0);
         presence.Channel.Accept(new MessageArrived(Endpoint.Self, Endpoint.Incarnation, copy.Message, new BufferOwner(copy.Release)));
     }
 
@@ -289,6 +295,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     private void Accept(MessageArrived message)
     {
         Interlocked.Add(ref _received, SizeOf(message.Message));
+        _meter?.Add(message.Worker, 0, SizeOf(message.Message));
         _mailbox.Deliver(message);
     }
 

@@ -40,6 +40,7 @@ public sealed class Exchange : IAsyncDisposable
     private uint _answerCount;
     private long _sent;
     private long _received;
+    private volatile PeerMeter? _meter;
     private bool _isTicking;
     private bool _isDisposed;
 
@@ -78,14 +79,7 @@ public sealed class Exchange : IAsyncDisposable
             Answer
         );
         var onFailure = FailureLog.Of(logger, $"Sending a packet of {endpoint.Self} on {endpoint.Channel}");
-        _pump = new PacketPump(
-            port,
-            _gate,
-            _outbox.TakeChunk,
-            options.BulkConcurrency,
-            bytes => Interlocked.Add(ref _sent, bytes),
-            onFailure
-        );
+        _pump = new PacketPump(port, _gate, _outbox.TakeChunk, options.BulkConcurrency, CountSent, onFailure);
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -120,6 +114,9 @@ public sealed class Exchange : IAsyncDisposable
 
     /// <summary>The bytes of the packets that were sent and accepted.</summary>
     public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
+
+    /// <inheritdoc cref="IPeerMeteredChannel.CountInto"/>
+    internal void CountInto(PeerMeter meter) => _meter = meter;
 
     /// <summary>The number of dropped packets, by reason.</summary>
     public ChannelDrops Drops
@@ -292,6 +289,7 @@ public sealed class Exchange : IAsyncDisposable
                 if (!_isDisposed && IsTimely(from, header))
                 {
                     Interlocked.Add(ref _received, packet.Length);
+                    _meter?.Add(from, 0, packet.Length);
                     Dispatch(from, header, payload);
                     KeepTicking();
                 }
@@ -481,6 +479,26 @@ public sealed class Exchange : IAsyncDisposable
         lock (_gate)
         {
             _inbox.Taken(bytes);
+        }
+    }
+
+    private void CountSent(Outbound packet, long bytes)
+    {
+        Interlocked.Add(ref _sent, bytes);
+        if (_meter is not { } meter)
+        {
+            return;
+        }
+
+        if (packet.To is { } receiver)
+        {
+            meter.Add(receiver, bytes, 0);
+            return;
+        }
+
+        foreach (var peer in Peers)
+        {
+            meter.Add(peer.Worker, bytes, 0);
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed class PacketPump : IAsyncDisposable
     private readonly IPacketPort _port;
     private readonly Lock _gate;
     private readonly Func<Outbound?> _takeBulk;
-    private readonly Action<long> _count;
+    private readonly Action<Outbound, long> _count;
     private readonly Channel<Outbound> _small = Bounded();
     private readonly Channel<Outbound> _bulk = Bounded();
     private readonly Signal _bulkReady = new();
@@ -27,14 +27,14 @@ internal sealed class PacketPump : IAsyncDisposable
     /// <param name="gate">The exchange's lock; guards <paramref name="takeBulk"/> and <see cref="Outbound.Sent"/>.</param>
     /// <param name="takeBulk">Gives the next chunk that may go, or null.</param>
     /// <param name="bulkConcurrency">Chunks under way at once.</param>
-    /// <param name="count">Receives the size in bytes of every packet that is sent.</param>
+    /// <param name="count">Receives every packet that is sent, with its size in bytes.</param>
     /// <param name="onFailure">Gets an unexpected error, but not the same kind twice in a row.</param>
     public PacketPump(
         IPacketPort port,
         Lock gate,
         Func<Outbound?> takeBulk,
         int bulkConcurrency,
-        Action<long> count,
+        Action<Outbound, long> count,
         Action<Exception> onFailure
     )
     {
@@ -131,7 +131,7 @@ internal sealed class PacketPump : IAsyncDisposable
             // The checksum is calculated here, outside the lock. Bytes are counted before sending, because the receiver may have the packet
             // before the broker confirms it.
             var bytes = packet.Header.ToPacket(packet.Payload);
-            _count(bytes.Length);
+            _count(packet, bytes.Length);
             await _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
         }
         catch (Exception error) when (error is not OperationCanceledException || !stopping.IsCancellationRequested)

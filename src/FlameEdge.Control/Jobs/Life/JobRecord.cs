@@ -150,6 +150,8 @@ internal sealed class JobRecord
 
     public IReadOnlyList<FeatureShare>? Importance { get; set; }
 
+    public IReadOnlyList<WorkerDelay>? Delays { get; set; }
+
     /// <summary>The parts that are stored beside the record; null for a small job.</summary>
     public JobPages? Pages { get; set; }
 
@@ -256,6 +258,8 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
+
+    public IReadOnlyList<WorkerDelay>? Delays { get; init; }
 
     public double? Seconds { get; init; }
 

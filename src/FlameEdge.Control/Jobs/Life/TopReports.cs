@@ -70,6 +70,10 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
                 .Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
                 .Take(FeatureShare.MaxPosted)
                 .ToList();
+            record.Delays = report
+                .Delays?.Where(static one => one is { Worker: not null, Rounds: > 0, Seconds: > 0 })
+                .Take(WorkerDelay.MaxNamed)
+                .ToList();
         }
 
         if (report.EvaluationRows > 0 && places.Reading.Job?.Model is { ScoresItself: true })

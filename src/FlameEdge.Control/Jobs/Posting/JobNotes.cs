@@ -35,6 +35,7 @@ internal static class JobNotes
             Loss = record.Loss,
             Metrics = record.Metrics,
             Importance = record.Importance,
+            Delays = record.Delays,
             Workers = new SortedDictionary<string, int>(
                 record
                     .Workers.CountBy(worker => PhaseOf(worker, record.Phase), StringComparer.Ordinal)

@@ -33,7 +33,12 @@ internal static class JobStatusText
 
     private static byte[] Shorten(JobStatus status)
     {
-        var brief = status with { Sites = null, Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList() };
+        var brief = status with
+        {
+            Sites = null,
+            Delays = null,
+            Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList(),
+        };
         var bare = brief with { Matrix = null, FormerNumbers = null, Importance = null };
         var named = bare with { Missing = brief.Missing?.Take(3).ToList() };
         var shortest = bare with
