@@ -541,7 +541,7 @@ public abstract class TopAggregator : IRole
             Description = _context.Description,
             Data = _context.Data,
             Doubts = doubts,
-            Delays = RoundDelays.Of(_context.LatestPlan?.Invoke() ?? _context.Plan, all),
+            Delays = RoundDelays.Of(_context, all),
             Start = _start.Score,
             Importance = _ownUpdates?.ImportanceOf(_context.Description),
         };

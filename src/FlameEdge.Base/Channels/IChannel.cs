@@ -175,11 +175,11 @@ public enum MessageKind : byte
     /// <summary>JSON that describes the workers' data (upwards) or the agreed classes and features (downwards).</summary>
     Data = 8,
 
-    /// <summary>JSON with the bytes that the workers below a middle aggregator or in a ring have sent and received, upwards.</summary>
-    Traffic = 14,
-
     /// <summary>JSON to or from a coordinator: requests for assignments, assignments, and the durations of rounds.</summary>
     Plan = 12,
+
+    /// <summary>JSON with the bytes that the workers below a middle aggregator or in a ring have sent and received, upwards.</summary>
+    Traffic = 14,
 
     /// <summary>A step of secure aggregation, both ways, in JSON.</summary>
     Secure = 15,

@@ -1,4 +1,5 @@
 using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
@@ -29,8 +30,15 @@ internal sealed class RoundDelays
     }
 
     /// <summary>The workers with the longest delays, the worst first; null if no worker has delayed the run noticeably.</summary>
-    public static IReadOnlyList<WorkerDelay>? Of(JobPlan plan, IReadOnlyList<RoundResult> rounds)
+    public static IReadOnlyList<WorkerDelay>? Of(RoleContext context, IReadOnlyList<RoundResult> rounds)
     {
+        // A replay has the verdicts of the former run, and so its seconds.
+        if (context.Replay is not null)
+        {
+            return null;
+        }
+
+        var plan = context.LatestPlan?.Invoke() ?? context.Plan;
         var search = new RoundDelays(plan);
         foreach (var round in rounds)
         {

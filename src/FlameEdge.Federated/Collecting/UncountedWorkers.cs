@@ -12,12 +12,9 @@ internal static class UncountedWorkers
     private const int LongestReason = 120;
 
     /// <summary>One doubt for each cause, with its workers and its remedy.</summary>
-    public static IReadOnlyList<string> Doubts(RoleContext context, IReadOnlyList<RoundResult> rounds) =>
-        Doubts(context.LatestPlan?.Invoke() ?? context.Plan, rounds);
-
-    /// <inheritdoc cref="Doubts(RoleContext, IReadOnlyList{RoundResult})"/>
-    public static IReadOnlyList<string> Doubts(JobPlan plan, IReadOnlyList<RoundResult> rounds)
+    public static IReadOnlyList<string> Doubts(RoleContext context, IReadOnlyList<RoundResult> rounds)
     {
+        var plan = context.LatestPlan?.Invoke() ?? context.Plan;
         var verdicts = OfUncounted(rounds);
         var unheard = verdicts.Where(static all => all.All(static one => one.Verdict == Verdict.Unheard)).Select(static all => all.Key);
         var silent = unheard.Select(name => plan.Find(new(name))).OfType<WorkerPlan>().ToList();

@@ -226,7 +226,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 Description = _context.Description,
                 Data = _context.Data,
                 Doubts = doubts,
-                Delays = RoundDelays.Of(_context.LatestPlan?.Invoke() ?? _context.Plan, _rounds),
+                Delays = RoundDelays.Of(_context, _rounds),
                 Start = start,
             }
         );

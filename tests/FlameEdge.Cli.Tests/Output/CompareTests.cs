@@ -1,3 +1,4 @@
+using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Output;
@@ -27,6 +28,22 @@ public sealed class CompareTests : IDisposable
             .ToList();
         Assert.Equal([(_folder["long"], "3"), (_folder["short"], "1")], rows.Select(words => (words[0], words[4])));
         Assert.True(new FileInfo(_folder["new", "curves.png"]).Length > 5_000, "the picture is empty");
+    }
+
+    [Fact]
+    public async Task A_model_that_the_broker_copies_counts_once_for_each_trainer()
+    {
+        var sample = Path.Combine(SharedData.RepositoryRoot, "samples", "three-machines");
+
+        await Outcome.OfAsync("run", sample, "--out", _folder["out"], "--set", "rounds.count=3");
+
+        var rounds = JobResult.Read(_folder["out", "result.json"]).Rounds;
+        var bytes = rounds.Select(static round => Assert.Single(round.Traffic!).Value).ToList();
+        var trainers = rounds[^1].WorkerTraffic!.Where(static one => !one.IsAggregator).ToList();
+        Assert.Equal(3, trainers.Count);
+        Assert.All(trainers, one => Assert.InRange(one.Received, rounds.Sum(static round => round.ModelBytes.After), long.MaxValue));
+        Assert.InRange(bytes.Sum(static one => one.Up), rounds.Sum(static round => round.UpdateBytes.After), long.MaxValue);
+        Assert.Equal(trainers.Sum(static one => one.Received), bytes.Sum(static one => one.Down));
     }
 
     [Fact]

@@ -290,6 +290,7 @@ public sealed class FleetJsonTests
                     Metrics = new Dictionary<string, double> { ["dice"] = 1 },
                     Numbers = [new("power", "kW", 4, 1, 2, 0.5) { Mean = new(3, 4), Last = new(5, 6) }],
                     Importance = [new("speed", 1)],
+                    Delays = [new("w", 2, 1.5) { Dataset = "rows" }],
                     Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
                     Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")],
                     MissingCount = 1,
@@ -323,7 +324,8 @@ public sealed class FleetJsonTests
                     + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
                     + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
                     + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
-                    + ""","rmse":6}}],"loss":2,"metrics":{"dice":1},"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1}"""
+                    + ""","rmse":6}}],"loss":2,"metrics":{"dice":1},"importance":[{"feature":"speed","share":1}]"""
+                    + ""","delays":[{"worker":"w","rounds":2,"seconds":1.5,"dataset":"rows"}],"workers":{"unplaced":1}"""
                     + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
                     + ""","sites":[{"worker":"s","agent":"a","result":"its model"}]"""
                     + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""

@@ -58,6 +58,19 @@ public sealed class ReportedWorthTests
         Assert.Equal(Enumerable.Range(0, 10).Select(static index => $"f{index}"), End().Importance!.Select(static one => one.Feature));
     }
 
+    [Fact]
+    public void Of_the_reported_delays_the_first_three_possible_ones_are_kept_over_a_restart()
+    {
+        var sound = string.Join(',', Enumerable.Range(0, 5).Select(static index => $$"""{"worker":"w{{index}}","rounds":2,"seconds":9}"""));
+        const string Odd = """{"worker":"a","rounds":0,"seconds":1},{"worker":"b","rounds":1,"seconds":-1}""";
+        _fleet.PostOfJob("demo", "a", BulletinKind.State, $$"""{"state":"completed","round":5,"delays":[{{Odd}},{{sound}}]}""");
+
+        End();
+        _fleet.Restart();
+
+        Assert.Equal([new("w0", 2, 9), new("w1", 2, 9), new WorkerDelay("w2", 2, 9)], _fleet.Status().Delays);
+    }
+
     private JobStatus End()
     {
         _fleet.Report("a", WorkPhase.Done, round: 5);

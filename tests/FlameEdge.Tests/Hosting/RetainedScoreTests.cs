@@ -145,6 +145,24 @@ public sealed class RetainedScoreTests
     }
 
     [Fact]
+    public async Task The_end_is_posted_with_the_three_longest_delays()
+    {
+        var bulletin = new MemoryBulletin();
+        var plan = TestJobs.Flat(3, new RoundSpec(), new TrainingSpec());
+        WorkerDelay[] delays = [.. Enumerable.Range(0, 10).Select(static index => new WorkerDelay($"trainer_{index}", 2, 20 - index))];
+        var end = new JobEnd("run", "completed", null, [], null!, null) { Delays = delays }; // Notices have no model.
+
+        await using (var notices = new JobNotices(bulletin, plan, new AgentId("a")))
+        {
+            notices.JobEnded(new WorkerId("aggregator_0"), end);
+        }
+
+        var topic = BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.State);
+        var posted = await bulletin.ReadAsync(topic, TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        Assert.Equal(delays[..3], JsonSerializer.Deserialize(posted!.Json.Span, NoticeJson.Default.StateNotice)!.Delays);
+    }
+
+    [Fact]
     public void A_status_loses_its_matrix_then_its_lists_then_the_ends_of_its_texts()
     {
         Assert.Equal(s_status.Reason, Written(s_status).Reason);
