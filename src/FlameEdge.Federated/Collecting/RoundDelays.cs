@@ -68,7 +68,8 @@ internal sealed class RoundDelays
     }
 
     // A late worker was awaited until the end. The slack is the time that the levels above have waited for others anyway.
-    private void Visit(ILookup<string?, WorkerVerdict> byAggregator, string? aggregator, double end, double slack)
+    // Returns how long this aggregator has waited for its slow workers, which is no delay of its own.
+    private double Visit(ILookup<string?, WorkerVerdict> byAggregator, string? aggregator, double end, double slack)
     {
         var verdicts = byAggregator[aggregator].ToList();
         var isRingAlone = aggregator is null && _plan.Servers.Count == 0;
@@ -78,7 +79,7 @@ internal sealed class RoundDelays
             .ToList();
         if (!verdicts.Exists(static one => one.Verdict == Verdict.Counted))
         {
-            return;
+            return 0;
         }
 
         // An asynchronous step waits for no single worker.
@@ -90,13 +91,14 @@ internal sealed class RoundDelays
             var ownSlack = waits ? slack + latest - seconds : slack;
             var ofMembers = members.Count > 1 ? VisitRing(members, seconds, ownSlack) : 0;
             var sender = members.Find(static one => one.Verdict == Verdict.Counted) ?? members[0];
+            var ofWorkers = Visit(byAggregator, sender.Worker, seconds, ownSlack);
             if (waits)
             {
-                Note(sender.Worker, seconds - ofMembers, usual, slack);
+                Note(sender.Worker, seconds - ofMembers - ofWorkers, usual, slack);
             }
-
-            Visit(byAggregator, sender.Worker, seconds, ownSlack);
         }
+
+        return waits ? latest - usual : 0;
     }
 
     // Returns how long the ring has waited for its members. The rest of its delay belongs to its leader, which has the lowest name.

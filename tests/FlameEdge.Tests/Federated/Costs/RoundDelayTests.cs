@@ -21,7 +21,7 @@ public sealed class RoundDelayTests
     [InlineData("tree")]
     [InlineData("ring")]
     [InlineData("hybrid")]
-    public async Task The_slow_trainer_is_named_first_with_the_time_that_it_cost(string graph)
+    public async Task The_slow_trainer_alone_is_named_with_the_time_that_it_cost(string graph)
     {
         var end = await UnevenJobs.RunAsync(UnevenJobs.Plan(graph, new() { Count = 3 }), 1, 1, 1, 6);
 
