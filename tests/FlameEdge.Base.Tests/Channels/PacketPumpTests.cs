@@ -22,7 +22,7 @@ public sealed class PacketPumpTests
             Incarnation = 1,
             MessageId = 1,
         };
-        await using var pump = new PacketPump(port, gate, static () => null, bulkConcurrency: 2, static _ => { }, reported.Enqueue);
+        await using var pump = new PacketPump(port, gate, static () => null, bulkConcurrency: 2, static (_, _) => { }, reported.Enqueue);
 
         for (var packet = 0; packet < 13; packet++)
         {
