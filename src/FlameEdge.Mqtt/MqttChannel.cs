@@ -84,13 +84,13 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     int IPacketPort.RefusedPacketBytes => Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes);
 
-    int IPacketPort.QuickPacketBytes => IsDirect ? int.MaxValue : _session.Bulk.Speed.PacketBytes;
+    int IPacketPort.QuickPacketBytes => AvoidsBroker ? int.MaxValue : _session.Bulk.Speed.PacketBytes;
 
-    TimeSpan IPacketPort.Pace => IsDirect ? TimeSpan.Zero : _session.Control.Speed.RoundTrip + _session.Bulk.PacketTime;
+    TimeSpan IPacketPort.Pace => AvoidsBroker ? TimeSpan.Zero : _session.Control.Speed.RoundTrip + _session.Bulk.PacketTime;
 
-    bool IPacketPort.IsReceiving => !IsDirect && _session.Bulk.IsReceiving;
+    bool IPacketPort.IsReceiving => !AvoidsBroker && _session.Bulk.IsReceiving;
 
-    TimeSpan IPacketPort.Silence => IsDirect ? TimeSpan.MaxValue : _session.Bulk.Silence;
+    TimeSpan IPacketPort.Silence => AvoidsBroker ? TimeSpan.MaxValue : _session.Bulk.Silence;
 
     // All channels share half of the broker's queue for this client. The other half is for answers, and for packets that were granted
     // before another sender joined.
@@ -104,6 +104,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             return (Math.Max(1, (profile.QueuedPackets ?? int.MaxValue) / share), Math.Max(1, bytes / share));
         }
     }
+
+    private bool AvoidsBroker => _direct is { HasDetour: false };
 
     public async Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
@@ -243,6 +245,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
         else
         {
+            _direct?.Heard(topic.Agent);
             _exchange.Take(topic.Agent, topic.Worker, packet);
         }
     }

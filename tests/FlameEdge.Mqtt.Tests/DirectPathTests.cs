@@ -80,6 +80,74 @@ public sealed class DirectPathTests : IAsyncLifetime
         // To the broker and from it, there and back, twice.
         Assert.InRange(DataOf(relay), 2 * 2 * 2 * Size, long.MaxValue);
         Assert.Equal(2, _log.Warnings.Count(line => line.Contains("go through the broker", StringComparison.Ordinal)));
+        Assert.Contains(_log.Warnings, line =>
+            line.StartsWith($"hub cannot reach device-0 directly (127.0.0.1:{closed}: ", StringComparison.Ordinal)
+            && line.Contains("peer.listen", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task A_way_that_is_silent_from_the_start_is_named_in_the_workers_own_log()
+    {
+        // It takes connections, but never answers.
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        using var ofWorker = new TestLog();
+        var fleet = new Fleet(1);
+        var aggregator = await SitAsync(fleet.AggregatorEnd() with { Loggers = ofWorker }, AnnounceSilent);
+        var trainer = await SitAsync(fleet.TrainerEnd(0), AnnounceSilent);
+        await aggregator.Seat.MeetsAsync(Fleet.Trainer(0));
+        await trainer.Seat.MeetsAsync(Fleet.Aggregator);
+
+        await ExchangeAsync(aggregator, trainer);
+        await ExchangeAsync(aggregator, trainer);
+
+        var warning = Assert.Single(ofWorker.Warnings);
+        Assert.StartsWith(
+            $"hub cannot reach device-0 directly ({silent.LocalEndpoint}: no answer in time)",
+            warning,
+            StringComparison.Ordinal
+        );
+        Assert.Contains("firewall", warning, StringComparison.Ordinal);
+
+        void AnnounceSilent(MqttOptions options) =>
+            (options.Direct.Announce, options.Direct.HandshakeTimeout) = ($"{silent.LocalEndpoint}", TimeSpan.FromMilliseconds(200));
+    }
+
+    [Fact]
+    public async Task A_way_that_falls_silent_in_the_middle_is_named_once_by_each_side()
+    {
+        var (port, closed) = (FreePort.Find(), FreePort.Find());
+        var cable = Kept(new TcpProxy(() => port));
+        var (aggregator, trainer) = await MeetAsync(
+            Impatient,
+            ofAggregator: options => ListenBehind(options, port, cable),
+            ofTrainer: options => options.Direct.Announce = $"127.0.0.1:{closed}"
+        );
+        await SendAsync(trainer, Fleet.Aggregator, 1, 1000);
+        await aggregator.Seat.ReceivesAsync(1);
+        Assert.Empty(_log.Warnings);
+
+        cable.Freeze(staysDown: true);
+        await ExchangeAsync(aggregator, trainer);
+        await ExchangeAsync(aggregator, trainer);
+
+        Assert.Equal(
+            ["device-0 cannot reach hub", "hub cannot reach device-0"],
+            _log.Warnings.Select(line => line.Split(" directly")[0]).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task No_warning_comes_if_the_receiver_can_connect_in_place_of_the_sender()
+    {
+        var closed = FreePort.Find();
+        var (aggregator, trainer) = await MeetAsync(ofTrainer: options => options.Direct.Announce = $"127.0.0.1:{closed}");
+
+        await ExchangeAsync(aggregator, trainer);
+
+        Assert.InRange(trainer.Session.DirectTraffic.Sent, Size, long.MaxValue);
+        Assert.Empty(_log.Warnings);
     }
 
     [Fact]

@@ -31,6 +31,7 @@ internal static class RunVerb
         var otherwise = isTool ? "; without it, this command starts one for a job file" : "";
         var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: otherwise, hasSettings: false);
         var options = new RunVerbOptions(verb, parts);
+        var peers = new PeerArguments(verb);
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -53,7 +54,7 @@ internal static class RunVerb
                 ChosenWorkers.RequireData(plan);
                 var request = new RunRequest
                 {
-                    Mqtt = broker.Read(parsed),
+                    Mqtt = peers.AddTo(broker.Read(parsed), parsed),
                     HasBroker = broker.IsGiven(parsed),
                     Port = isTool ? parsed.GetValue(options.Port) : 0,
                     Workers = workers,

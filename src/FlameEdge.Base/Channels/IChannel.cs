@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Channels;
 
@@ -62,6 +63,9 @@ public sealed record ChannelEndpoint
 
     /// <summary>True if peers ask for their place and send at once, so that a packet may come before its sender is placed.</summary>
     internal bool PlacesOnRequest { get; init; }
+
+    /// <summary>The worker's log, whose warnings are events of the job on a fleet; null for the backend's own log.</summary>
+    internal ILoggerFactory? Loggers { get; init; }
 
     /// <summary>The job that the channel belongs to.</summary>
     public required JobId Job { get; init; }

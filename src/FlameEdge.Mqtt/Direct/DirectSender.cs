@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Direct;
 
@@ -9,6 +10,18 @@ namespace FlameEdge.Mqtt.Direct;
 internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint, PresenceTable presence, Func<IReadOnlyList<Peer>> peers)
 {
     private static readonly WorkerId?[] s_wholeRole = [null];
+
+    private readonly Detours _detours = new(endpoint, (endpoint.Loggers ?? session.Loggers).CreateLogger<PeerNode>());
+
+    /// <summary>True if a peer is reached only through the broker, so that the line to the broker sets the pace.</summary>
+    public bool HasDetour => _detours.HasAny;
+
+    /// <summary>Notes the way on which an agent's packet has come.</summary>
+    /// <remarks>
+    /// A failed attempt to connect is no reason to warn: the peer may have ended, or may connect from its side. The way is blocked only if
+    /// the peer's packets come although there is no connection.
+    /// </remarks>
+    public void Heard(AgentId agent) => _detours.Record(agent, session.Direct.ObstacleTo(agent));
 
     /// <summary>
     /// Sends a packet directly. Returns the workers that only the broker can reach; a null entry means all workers of the role.

@@ -38,7 +38,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private HereNote? _note;
     private Task _dialing = Task.CompletedTask;
     private TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private bool _isUnreachable;
+    private volatile Obstacle? _obstacle;
     private bool _isBeatDue;
     private bool _isClosed;
 
@@ -91,6 +91,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>The agent at the other end.</summary>
     public AgentId Agent => _agent;
 
+    /// <summary>Why the agent is unreachable; null if it is connected, or no attempt has failed since it was.</summary>
+    public Obstacle? Obstacle => _obstacle;
+
     /// <summary>
     /// Queues a packet for the agent. Returns false if the agent is unreachable, so that the packet must go through the broker.
     /// </summary>
@@ -101,7 +104,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         lock (_gate)
         {
             _note = present;
-            if (_best is null && _isUnreachable)
+            if (_best is null && _obstacle is not null)
             {
                 Dial();
                 return false;
@@ -130,12 +133,13 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 return;
             }
 
+            // The obstacle must be gone before the first packet is read.
+            isNews = _obstacle is not null;
+            _obstacle = null;
             _open.Add(connection);
             _tasks.Add(stopping => ReadAsync(connection, stopping));
             Choose();
             surplus = _open.Count > MaximumConnections ? _open.First(other => other != _best) : null;
-            isNews = _isUnreachable;
-            _isUnreachable = false;
             _reached.TrySetResult();
         }
 
@@ -264,7 +268,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         Task attempt;
         lock (_gate)
         {
-            if (_best is not null || _isUnreachable)
+            if (_best is not null || _obstacle is not null)
             {
                 return _best;
             }
@@ -326,21 +330,18 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private void Fail(HereNote present, Exception exception)
     {
+        var obstacle = Obstacle.Of(present.Peer, exception);
         bool isNews;
         lock (_gate)
         {
-            isNews = _best is null && !_isUnreachable;
-            _isUnreachable = _best is null;
+            isNews = _best is null && _obstacle is null;
+            _obstacle = _best is null ? obstacle : null;
             _reached.TrySetResult();
         }
 
         if (isNews)
         {
-            LogUnreachable(
-                _agent,
-                present.Peer is { } address ? $"{address.Host}:{address.Port}" : "no address",
-                PeerTrouble.Of(exception)
-            );
+            LogUnreachable(_agent, obstacle.Cause);
         }
     }
 
@@ -394,13 +395,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
         _best = ofRun.LastOrDefault(connection => connection.IsDialed == doesDial) ?? ofRun.LastOrDefault();
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Agent} cannot be reached directly at {Address} ({Cause}): messages go through the broker until it can."
-    )]
-    private partial void LogUnreachable(AgentId agent, string address, string cause);
+    [LoggerMessage(Level = LogLevel.Debug, Message = "An attempt to connect to {Agent} has failed ({Cause}).")]
+    private partial void LogUnreachable(AgentId agent, string cause);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} can be reached directly again.")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "There is a direct connection with {Agent} again.")]
     private partial void LogReached(AgentId agent);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "A direct connection with {Agent} has ended ({Cause}).")]

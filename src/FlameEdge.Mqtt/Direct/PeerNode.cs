@@ -92,6 +92,15 @@ internal sealed partial class PeerNode : IAsyncDisposable
     /// <summary>Queues a packet for an agent. Returns false if it must go through the broker.</summary>
     public bool TrySend(AgentId agent, HereNote note, QueuedPacket packet) => LinkTo(agent) is { } link && link.TrySend(note, packet);
 
+    /// <summary>Returns why an agent cannot be reached; null if there is a connection, or no attempt has failed.</summary>
+    public Obstacle? ObstacleTo(AgentId agent)
+    {
+        lock (_gate)
+        {
+            return _links.GetValueOrDefault(agent)?.Obstacle;
+        }
+    }
+
     /// <summary>Wakes the handshakes that wait for a peer's presence note.</summary>
     public void PresenceChanged() => _presence.Send();
 
@@ -290,7 +299,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "No other agent can connect to this one directly ({Cause}). "
-            + "Messages to peers that it cannot reach go through the broker. Set peer.listen, peer.announce and peer.ports."
+            + "Messages to peers that it cannot reach go through the broker. "
+            + "Set peer.listen and peer.ports (run: --peer-listen and --peer-ports)."
     )]
     private partial void LogDeaf(string cause);
 

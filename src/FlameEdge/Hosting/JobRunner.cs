@@ -156,7 +156,8 @@ public sealed class JobRunner(JobSetup setup)
             var incarnation = await NextIncarnationAsync(worker.Id, ends, cancellationToken);
             foreach (var (backend, endpoint) in ends)
             {
-                channels[endpoint.Channel] = await backend.OpenAsync(endpoint with { Incarnation = incarnation }, cancellationToken);
+                var end = endpoint with { Incarnation = incarnation, Loggers = setup.Loggers };
+                channels[endpoint.Channel] = await backend.OpenAsync(end, cancellationToken);
             }
 
             _open[worker.Id] = [.. channels.Values];

@@ -3,6 +3,7 @@ using System.Net;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
@@ -265,16 +266,9 @@ internal static class ConfigKeys
 
     private static void Ports(FieldValue value, AgentSettings to)
     {
-        var ends = value.Node is SpecScalar scalar ? scalar.Text.Split('-') : [];
-        if (
-            ends.Length is not (1 or 2)
-            || !ushort.TryParse(ends[0], NumberStyles.None, CultureInfo.InvariantCulture, out var first)
-            || !ushort.TryParse(ends[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var last)
-            || first == 0
-            || last < first
-        )
+        if (PortRange.Read((value.Node as SpecScalar)?.Text) is not var (first, last))
         {
-            value.Refuse("a port from 1 to 65535, or a range such as 47000-47009");
+            value.Refuse(PortRange.Form);
             return;
         }
 
