@@ -60,6 +60,7 @@ internal static class JobPlanVerb
                     offers = folder is null ? FleetReading.OfJob(plan) : FleetReading.OfProfiles(folder, plan.Job);
                 }
 
+                LineWarnings.Write(plan, isForFleet: true, parsed.InvocationConfiguration.Error);
                 var planned = FleetPlan.Of(plan, offers);
                 foreach (var worker in planned.Workers.Where(worker => worker.Outside is not null && asking.HasBroker(parsed)))
                 {

@@ -35,6 +35,7 @@ internal static class JobSubmitVerb
 
                 var parcel = JobParcel.Of(reading, job.Path(parsed), parsed.GetValue(withData));
                 ExportWarning.Write(plan.Job, parsed.InvocationConfiguration.Error);
+                LineWarnings.Write(plan, isForFleet: true, parsed.InvocationConfiguration.Error);
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                 if (FleetReading.DependsOnFleet(plan.Job))
                 {

@@ -36,6 +36,7 @@ internal static class JobValidateVerb
                 if (code == ExitCode.Ok)
                 {
                     ExportWarning.Write(plan.Job, parsed.InvocationConfiguration.Error);
+                    LineWarnings.Write(plan, isForFleet: false, parsed.InvocationConfiguration.Error);
                     (arguments.Format(parsed) == "json" ? (Action<TextWriter, JobPlan>)WriteJson : WriteTable)(
                         parsed.InvocationConfiguration.Output,
                         plan
