@@ -9,6 +9,7 @@ topology:
   channels:
     - name: ring
       pair: [trainer, trainer]
+      backend: tcp # the sums stay in the local network
 
 datasets:
   - name: machines

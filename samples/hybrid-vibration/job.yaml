@@ -12,6 +12,7 @@ topology:
     - name: hall
       pair: [trainer, trainer]
       groupBy: [north, south]
+      backend: tcp # the sums stay in the local network of the hall
     - name: param
       pair: [trainer, aggregator]
 

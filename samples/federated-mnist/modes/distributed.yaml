@@ -7,7 +7,7 @@ topology:
   roles:
     - { name: trainer, isDataConsumer: true }
   channels:
-    - { name: ring, pair: [trainer, trainer] }
+    - { name: ring, pair: [trainer, trainer], backend: tcp }
 
 datasets:
   - name: train

@@ -12,7 +12,7 @@ topology:
         east: [train-5, train-6, train-7, train-8, train-9]
     - { name: aggregator }
   channels:
-    - { name: ring, pair: [trainer, trainer], groupBy: [west, east] }
+    - { name: ring, pair: [trainer, trainer], groupBy: [west, east], backend: tcp }
     - { name: param, pair: [trainer, aggregator] }
 
 datasets:
