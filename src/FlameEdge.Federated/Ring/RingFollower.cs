@@ -15,6 +15,8 @@ internal sealed class RingFollower(
     RingSum sum
 )
 {
+    private (WorkerId From, RingHead Head, byte[] Body)? _postponed;
+
     /// <summary>Adopts another member's snapshot if it is ahead, and passes on a model that goes through the ring.</summary>
     public async Task AdoptAsync(WorkerId from, RingHead head, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken)
     {
@@ -47,8 +49,30 @@ internal sealed class RingFollower(
             return;
         }
 
-        sum.Open(new RingAttempt(head.Order, from, weights, link.Self, change.Values));
+        // A direct message can overtake the neighbour's presence, which comes through the broker. Parts for an absent member would be lost.
+        var attempt = new RingAttempt(head.Order, from, weights, link.Self, change.Values);
+        if (attempt.Right != link.Self && !link.Present.ContainsKey(attempt.Right))
+        {
+            _postponed = (from, head, body.ToArray());
+            return;
+        }
+
+        _postponed = null;
+        sum.Open(attempt);
         sum.Start();
+    }
+
+    /// <summary>Joins the sum that has waited for this member's neighbour, if there is one. Call it when a member comes online.</summary>
+    public void BeginPostponed()
+    {
+        if (_postponed is var (from, head, body))
+        {
+            _postponed = null;
+            if (link.Present.ContainsKey(from))
+            {
+                Begin(from, head, new ReadOnlySequence<byte>(body));
+            }
+        }
     }
 
     /// <summary>Applies the sum that the coordinator has committed.</summary>

@@ -40,6 +40,7 @@ internal sealed partial class RingReceiver(
 
                 round.Saw(joined.Worker);
                 gathering.Note(joined.Peer);
+                follower.BeginPostponed();
                 break;
             case PeerLeft left:
                 Lose(left.Worker);

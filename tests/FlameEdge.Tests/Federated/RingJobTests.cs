@@ -93,6 +93,20 @@ public class RingJobTests
     }
 
     [Fact]
+    public async Task A_sum_that_begins_before_a_member_sees_its_neighbour_does_not_wait_for_the_deadline()
+    {
+        var job = new InMemoryJob(TestJobs.Ring(3, s_rounds, s_training))
+        {
+            Around = static inner => new LatePresence(inner, new WorkerId("trainer_1"), new WorkerId("trainer_2")),
+        };
+
+        var first = (await job.RunAsync(_clock)).Rounds[0];
+
+        Assert.Equal(3, first.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
+        Assert.InRange(first.Seconds, 0, s_rounds.Deadline.TotalSeconds / 2);
+    }
+
+    [Fact]
     public async Task A_change_that_is_not_finite_is_refused_and_reaches_nobody()
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
