@@ -1,6 +1,4 @@
-using System.Buffers;
 using FlameEdge.Diagnostics;
-using FlameEdge.Files;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
@@ -14,9 +12,6 @@ internal sealed class OutgoingTransfers(
     Action wake
 )
 {
-    // A single-packet message above this size is sent as a bulk packet, so that answers never wait behind it.
-    private const int SmallBytes = 64 * 1024;
-
     // How long a slow answer is remembered: longer than most rounds take.
     private static readonly TimeSpan s_slowFor = TimeSpan.FromMinutes(5);
 
@@ -45,6 +40,8 @@ internal sealed class OutgoingTransfers(
 
     /// <summary>True if a message travels in chunks.</summary>
     public bool HasChunks => _turns.Exists(static message => message.ChunkCount > 0);
+
+    private OutgoingPackets Packets => new(endpoint.Incarnation, Floor);
 
     /// <summary>Sends or offers a message to its targets. A broadcast replaces an older one of the same kind.</summary>
     public void Begin(Outgoing message)
@@ -129,7 +126,7 @@ internal sealed class OutgoingTransfers(
         {
             if (header.Kind is PacketKind.Request or PacketKind.Hold)
             {
-                post(new Outbound(from, Header(PacketKind.Gone, header.MessageId, header.Incarnation), default, IsBulk: false));
+                post(Packets.Gone(from, header));
             }
 
             return;
@@ -199,9 +196,7 @@ internal sealed class OutgoingTransfers(
             var message = _turns[_turn];
             if (message.TryTakeChunk(out var index, out var to))
             {
-                return new Outbound(to?.Worker, ChunkHeader(message, index, to), message.Chunk(index), IsBulk: true, () =>
-                    message.Sent(index, to)
-                );
+                return Packets.Chunk(message, index, to);
             }
         }
 
@@ -276,47 +271,7 @@ internal sealed class OutgoingTransfers(
         }
     }
 
-    private void SendOrOffer(Outgoing message, Target? to)
-    {
-        var content = message.Message;
-        var header = Header(message.ChunkCount == 0 ? PacketKind.Whole : PacketKind.Offer, message.Id, to?.Incarnation ?? 0) with
-        {
-            MessageKind = content.Kind,
-            Round = content.Round,
-            Flags = message.IsBroadcast ? PacketHeader.BroadcastFlag : (byte)0,
-            HeadBytes = content.Head.Length,
-            BodyBytes = content.Body.Length,
-            ContentHash = message.Hash,
-            ChunkBytes = message.ChunkBytes,
-            ChunkCount = message.ChunkCount,
-        };
-        var payload = message.ChunkCount == 0 ? BufferSegment.Concat(content.Head, content.Body) : new ReadOnlySequence<byte>(content.Head);
-        post(new Outbound(to?.Worker, header, payload, payload.Length > SmallBytes));
-    }
-
-    private PacketHeader ChunkHeader(Outgoing message, int index, Target? to) =>
-        Header(PacketKind.Chunk, message.Id, to?.Incarnation ?? 0) with
-        {
-            MessageKind = message.Message.Kind,
-            Round = message.Message.Round,
-            Flags = message.IsBroadcast ? PacketHeader.BroadcastFlag : (byte)0,
-            HeadBytes = message.Message.Head.Length,
-            BodyBytes = message.Message.Body.Length,
-            ContentHash = message.Hash,
-            ChunkBytes = message.ChunkBytes,
-            ChunkCount = message.ChunkCount,
-            ChunkIndex = index,
-        };
-
-    private PacketHeader Header(PacketKind kind, ulong messageId, long to) =>
-        new()
-        {
-            Kind = kind,
-            Incarnation = endpoint.Incarnation,
-            ToIncarnation = to,
-            MessageId = messageId,
-            Floor = Floor,
-        };
+    private void SendOrOffer(Outgoing message, Target? to) => post(Packets.WholeOrOffer(message, to));
 
     private void Review(Outgoing message)
     {
