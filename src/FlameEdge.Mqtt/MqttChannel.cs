@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Channels.Transfer;
@@ -14,7 +13,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt;
 
 /// <summary>A worker's end of a channel over MQTT. It maps the worker's presence and packets to topics.</summary>
-internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IPeerMeteredChannel, IChannelDiagnostics, IPacketPort
+internal sealed partial class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IPeerMeteredChannel, IChannelDiagnostics, IPacketPort
 {
     // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
@@ -43,14 +42,20 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         _session = session;
         endpoint = endpoint with { Placement = _placement = new PlacementDictionary(endpoint.Placement) };
         var logger = session.Loggers.CreateLogger<Exchange>();
-        _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
+        _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger)
+        {
+            UnseenRun = NoteUnseen,
+            LagChanged = FollowLag,
+        };
         _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed)
         {
             PeerReconnected = RepeatPresence,
         };
-        _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Peers) : null;
+        _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Listeners) : null;
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         _dataFilters = session.Topics.DataFilters(endpoint);
+        _lagging = new(FailureLog.Of(logger, $"Following the pace of {endpoint.Self} on {endpoint.Channel}"));
+        _roleTopic = new(session.Bulk, _dataFilters[0], _lagging);
         _filters = new PresenceFilters(session, endpoint);
         _questions = new PresenceQuestions(session, endpoint, _presence);
         _questions.Start();
@@ -118,13 +123,13 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             _recheck.Restart();
         }
 
-        var note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
+        _note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
         {
             Peer = IsDirect ? await _session.Direct.ListenAsync(cancellationToken) : null,
             Replica = card.Replica,
             Data = card.Data,
         };
-        await _session.RetainAsync(_hereTopic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote), cancellationToken);
+        await AnnounceAsync(_note, cancellationToken);
     }
 
     public async Task LeaveAsync(CancellationToken cancellationToken)
@@ -192,6 +197,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             return;
         }
 
+        await _lagging.DisposeAsync();
         using var bound = new CancellationTokenSource(_session.Options.ConnectTimeout, _session.Time);
         try
         {
@@ -267,6 +273,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         if (read is not null || note.Length == 0)
         {
             _presence.Here(topic.Agent, topic.Worker, read);
+            TakeLag(topic.Worker);
             NotifyPresenceChanged();
         }
     }
@@ -314,6 +321,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private void Unlisten()
     {
         _isJoined = false;
+        _note = null;
         _filters.Release();
         _session.Unlisten(this);
         _presence.Clear();
@@ -324,12 +332,13 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) =>
         Task.WhenAll(
             _session.Control.UnsubscribeAsync(ofPresence, cancellationToken),
-            _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken)
+            _session.Bulk.UnsubscribeAsync(_roleTopic.End(_dataFilters), cancellationToken)
         );
 
     private void Arrived(Peer peer)
     {
         _exchange.Arrived(peer);
+        TakeLag(peer.Worker);
         _questions.Found(peer.Worker);
         RepeatPresence();
     }

@@ -92,8 +92,18 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving => _watch.IsReceiving;
 
-    /// <summary>The time from the first to the last byte of the last large packet.</summary>
+    /// <inheritdoc cref="ConnectionWatch.PacketTime"/>
     public TimeSpan PacketTime => _watch.PacketTime;
+
+    /// <inheritdoc cref="ConnectionWatch.SlowBytes"/>
+    public long SlowBytes => _watch.SlowBytes;
+
+    /// <inheritdoc cref="ConnectionWatch.Busy"/>
+    public Action? Busy
+    {
+        init => _watch.Busy = value;
+        get => _watch.Busy;
+    }
 
     /// <inheritdoc cref="ConnectionWatch.ReceivedAt"/>
     public long ReceivedAt => _watch.ReceivedAt;

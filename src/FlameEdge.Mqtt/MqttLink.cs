@@ -91,6 +91,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             number => new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed)
             {
                 Limit = _limit,
+                Busy = () => Busy?.Invoke(),
             },
             PrepareAsync,
             logger
@@ -134,7 +135,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Reads retained messages without keeping a subscription for each.</summary>
     public ReadsByName Reads { get; }
 
-    /// <summary>The time from the first to the last byte of the last large packet.</summary>
+    /// <inheritdoc cref="ConnectionWatch.Busy"/>
+    public Action? Busy { get; init; }
+
+    /// <inheritdoc cref="ConnectionWatch.SlowBytes"/>
+    public long SlowBytes => _current.Live?.SlowBytes ?? 0;
+
+    /// <inheritdoc cref="ConnectionWatch.PacketTime"/>
     public TimeSpan PacketTime => _current.Live?.PacketTime ?? TimeSpan.Zero;
 
     /// <summary>True while a large packet is partly received.</summary>

@@ -109,7 +109,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             time,
             logger,
             leads: false
-        );
+        )
+        {
+            Busy = () => Array.ForEach(_channels.All, static channel => channel.AnnounceBusy()),
+        };
 
         // A cluster node that was unreachable may publish the last wills long after the agent has moved to another node.
         _presence.FoundOwnWill = options.IsCluster && _stateWill is not null ? _stateWill.PostAgain : null;

@@ -358,7 +358,7 @@ internal sealed class WireAdapter(
 
             have += read;
             BytesReceived += read;
-            watch.Progressed();
+            watch.ReadLarge(read);
         }
 
         return true;

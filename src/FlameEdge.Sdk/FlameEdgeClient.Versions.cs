@@ -27,15 +27,8 @@ public sealed partial class FlameEdgeClient
         public Task<IReadOnlyList<ListedResult>> ListAsync(CancellationToken cancellationToken) =>
             client.ReadFromControllerAsync(job.Value, static content => content.ResultsAsync(), cancellationToken);
 
-        public Task<ReadOnlyMemory<byte>> FetchAsync(string name, CancellationToken cancellationToken) =>
-            client.ReadModelAsync(name, FetchPatientlyAsync, cancellationToken);
-
-        // With the client's timeout, a slow line would carry the start of the same model again and again.
-        private static async Task<ReadOnlyMemory<byte>> FetchPatientlyAsync(StoredJobContent content, string? version)
-        {
-            content.AllowsSlowLine = true;
-            return (await JobResults.FetchPredictorAsync(content, version)).Content;
-        }
+        public async Task<ReadOnlyMemory<byte>> FetchAsync(string name, CancellationToken cancellationToken) =>
+            (await client.ReadModelAsync(name, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).Content;
 
         // Of two controllers the one with the higher epoch is in charge. Some brokers send no retained message to a wildcard.
         private async IAsyncEnumerable<JobStatus?> WatchAsync(

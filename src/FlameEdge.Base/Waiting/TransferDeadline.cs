@@ -3,8 +3,8 @@ namespace FlameEdge.Waiting;
 /// <summary>A timeout that begins again while bytes keep moving, so that a large file does not fail on a slow line.</summary>
 internal sealed class TransferDeadline : IDisposable
 {
-    /// <summary>The bytes within one timeout that count as progress. Requests and receipts alone stay far below this.</summary>
-    public const long LeastProgress = 256 << 10;
+    /// <summary>The bytes within one timeout that count as progress. One peer's requests and receipts stay below this.</summary>
+    public const long LeastProgress = 16 << 10;
 
     // No message is this large, so other traffic cannot prolong the wait for ever.
     private const long MostBytes = 4L << 30;

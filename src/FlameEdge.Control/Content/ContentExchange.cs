@@ -129,7 +129,7 @@ public sealed class ContentExchange : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        using var deadline = new TransferDeadline(bound, _time, () => Traffic.Received, cancellationToken);
+        using var deadline = new TransferDeadline(bound, _time, () => ProgressOf(from), cancellationToken);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _tasks.Stopping);
         try
         {
@@ -189,6 +189,8 @@ public sealed class ContentExchange : IAsyncDisposable
             throw TimedOut(from, hash, bound);
         }
     }
+
+    private long ProgressOf(WorkerId peer) => _channel is ISlowChannel slow ? slow.ProgressOf(peer) : Traffic.Received;
 
     // Null for a difference that does not give the content.
     private ReadOnlySequence<byte>? ContentOf(Message answer, WorkerId from, string hash, KnownContent? known)

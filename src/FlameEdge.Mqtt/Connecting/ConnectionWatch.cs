@@ -23,10 +23,17 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     private static readonly TimeSpan s_answerBound = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_withoutKeepAlive = TimeSpan.FromSeconds(10);
 
+    // A quarter of the time after which senders give up.
+    private static readonly TimeSpan s_busyAfter = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_slowPacket = TimeSpan.FromSeconds(1);
+
     private readonly Lock _gate = new();
     private readonly Dictionary<ushort, int> _unanswered = [];
     private long _receivedAt = time.GetTimestamp();
     private long _largeSince;
+    private long _slowBytes;
+    private TimeSpan _lastPacketTime;
+    private int _busyChecks;
     private int _checksSinceReceived;
     private int _checksSinceSent;
 
@@ -36,8 +43,15 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving { get; private set; }
 
-    /// <summary>The time from the first to the last byte of the last large packet.</summary>
-    public TimeSpan PacketTime { get; private set; }
+    /// <summary>The time from the first to the last byte of the last large packet, or the time of the present one if that is longer.</summary>
+    public TimeSpan PacketTime =>
+        IsReceiving && time.GetElapsedTime(_largeSince) is var present && present > _lastPacketTime ? present : _lastPacketTime;
+
+    /// <summary>The bytes of large packets that arrived after the packet's first second.</summary>
+    public long SlowBytes => Interlocked.Read(ref _slowBytes);
+
+    /// <summary>Called for every 15 s in which large packets keep arriving. Other packets may wait behind them.</summary>
+    public Action? Busy { get; set; }
 
     /// <summary>The timestamp of the last bytes from the broker, including answers to pings.</summary>
     public long ReceivedAt => Interlocked.Read(ref _receivedAt);
@@ -59,10 +73,20 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         IsReceiving = true;
     }
 
+    /// <summary>Records that a part of a large packet has arrived.</summary>
+    public void ReadLarge(int bytes)
+    {
+        Progressed();
+        if (time.GetElapsedTime(_largeSince) >= s_slowPacket)
+        {
+            Interlocked.Add(ref _slowBytes, bytes);
+        }
+    }
+
     /// <summary>Records that a large packet is complete, or that its connection has ended.</summary>
     public void EndsLarge()
     {
-        PacketTime = time.GetElapsedTime(_largeSince);
+        _lastPacketTime = time.GetElapsedTime(_largeSince);
         IsReceiving = false;
     }
 
@@ -125,6 +149,13 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
             return $"nothing came from the broker for {(2 * KeepAlive).TotalSeconds:0.#} s";
         }
 
+        // The broker's answers wait behind the packets that are arriving.
+        if (IsReceiving)
+        {
+            CountBusy();
+            return null;
+        }
+
         lock (_gate)
         {
             foreach (var (identifier, checks) in _unanswered)
@@ -138,5 +169,15 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         }
 
         return null;
+    }
+
+    // Checks between two packets do not reset the count. A call too many costs one small packet.
+    private void CountBusy()
+    {
+        if (++_busyChecks * CheckInterval >= s_busyAfter)
+        {
+            _busyChecks = 0;
+            Busy?.Invoke();
+        }
     }
 }

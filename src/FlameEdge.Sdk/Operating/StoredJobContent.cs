@@ -12,23 +12,9 @@ namespace FlameEdge.Operating;
 
 /// <summary>The content that a controller has stored for a job, while a tool is on the job's channel.</summary>
 /// <param name="fetch">Fetches content by its hash, within a timeout that begins again while many bytes arrive.</param>
-/// <param name="timeout">The usual timeout.</param>
-internal sealed class StoredJobContent(
-    AgentId controller,
-    JobSummary summary,
-    Func<string, TimeSpan, Task<ReadOnlyMemory<byte>>> fetch,
-    TimeSpan timeout
-)
+internal sealed class StoredJobContent(AgentId controller, JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
 {
-    // This lets a model of any size cross a line of a little over 2 kB/s.
-    private static readonly TimeSpan s_timeoutOfSlowLine = TimeSpan.FromMinutes(2);
-
-    private bool _hasAnswered;
-
     public JobSummary Summary => summary;
-
-    /// <summary>True to wait longer once the controller has sent something. It suits work for which no person waits.</summary>
-    public bool AllowsSlowLine { get; set; }
 
     /// <summary>Joins the job's channel for the time of <paramref name="use"/>.</summary>
     /// <exception cref="DatasetException">The controller has stored nothing of the job.</exception>
@@ -58,22 +44,13 @@ internal sealed class StoredJobContent(
         await using var exchange = new ContentExchange(channel, TimeProvider.System, static (_, _) => new((ReadOnlyMemory<byte>?)null));
         await exchange.JoinAsync(cancellationToken);
         return await use(
-            new(
-                session.Controller,
-                summary,
-                async (hash, bound) => await exchange.FetchAsync(ContentEndpoint.Controller, hash, bound, cancellationToken),
-                timeout
+            new(session.Controller, summary, async hash =>
+                await exchange.FetchAsync(ContentEndpoint.Controller, hash, timeout, cancellationToken)
             )
         );
     }
 
-    public async Task<ReadOnlyMemory<byte>> FetchAsync(string hash)
-    {
-        var isSlow = AllowsSlowLine && _hasAnswered && timeout < s_timeoutOfSlowLine;
-        var content = await fetch(hash, isSlow ? s_timeoutOfSlowLine : timeout);
-        _hasAnswered = true;
-        return content;
-    }
+    public Task<ReadOnlyMemory<byte>> FetchAsync(string hash) => fetch(hash);
 
     public async Task<JobDocument?> DocumentAsync(string? hash) =>
         hash is null ? null : FleetJson.Read((await FetchAsync(hash)).Span, FleetJson.Default.JobDocument);

@@ -16,7 +16,8 @@ public sealed class PatienceTests
     private readonly OutgoingTransfers _outbox;
     private ulong _count;
 
-    public PatienceTests() => _outbox = new OutgoingTransfers(_fleet.AggregatorEnd(), s_options, _time, _posted.Add, static () => { });
+    public PatienceTests() =>
+        _outbox = new OutgoingTransfers(_fleet.AggregatorEnd(), s_options, _time, new(), _posted.Add, static () => { });
 
     [Fact]
     public void Answers_that_came_after_a_reminder_teach_patience_too()

@@ -70,6 +70,24 @@ public sealed class ConnectionWatchTests
     }
 
     [Fact]
+    public void While_large_packets_arrive_an_acknowledgement_may_wait_behind_them_and_peers_are_told()
+    {
+        var signs = 0;
+        _watch.Busy = () => signs++;
+        _watch.Writes(7);
+        _watch.Wrote(7);
+        _watch.BeginsLarge();
+
+        for (var look = 0; look * _watch.CheckInterval < TimeSpan.FromMinutes(3); look++)
+        {
+            _watch.RecordReceived();
+            Assert.Null(_watch.Check(out _));
+        }
+
+        Assert.InRange(signs, 11, 12);
+    }
+
+    [Fact]
     public void An_acknowledgement_that_overtakes_the_end_of_the_write_counts()
     {
         _watch.Writes(7);

@@ -56,6 +56,14 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Data { get; init; }
+
+    /// <summary>The message id of a model that a receiver still lacks, although a later one was sent. Missing while all keep up.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ulong? Overdue { get; init; }
+
+    /// <summary>True while the worker cannot keep up. It has left its role's topic, and asks for each model that it is offered.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Fetches { get; init; }
 }
 
 /// <summary>Reads and writes presence notes as JSON.</summary>

@@ -36,12 +36,21 @@ internal sealed class ChunksOnTheWay(TimeSpan stallAfter, TimeProvider time)
     }
 
     /// <summary>True if the chunk may have reached the worker after the worker reported it lost.</summary>
-    public bool Has(int index, WorkerId worker)
+    /// <param name="hearsAll">False if chunks for all do not reach the worker.</param>
+    public bool Has(int index, WorkerId worker, bool hearsAll)
     {
         ForgetOld();
-        return _leaving.Exists(chunk => chunk.Index == index && (chunk.To is null || chunk.To == worker))
-            || _slow.Exists(chunk => chunk.Index == index && (chunk.To is null || chunk.To == worker));
+        return _leaving.Exists(chunk => chunk.Index == index && Reaches(chunk.To))
+            || _slow.Exists(chunk => chunk.Index == index && Reaches(chunk.To));
+
+        bool Reaches(WorkerId? to) => to is null ? hearsAll : to == worker;
     }
+
+    /// <summary>True if a chunk for the worker, or for all, has not left this process.</summary>
+    public bool IsLeaving(WorkerId worker) => _leaving.Exists(chunk => chunk.To is null || chunk.To == worker);
+
+    /// <summary>Forgets the chunks that have left.</summary>
+    public void ForgetSent() => _slow.Clear();
 
     private void ForgetOld() => _slow.RemoveAll(chunk => time.GetElapsedTime(chunk.Since) >= chunk.Took);
 }

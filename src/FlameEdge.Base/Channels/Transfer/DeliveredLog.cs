@@ -14,6 +14,12 @@ internal sealed class DeliveredLog
     private long _incarnation = -1;
     private ulong _floor;
 
+    /// <summary>The highest id of a delivered broadcast; 0 for none.</summary>
+    public ulong NewestBroadcast { get; private set; }
+
+    /// <summary>The bytes of the sender's large messages that have arrived, over all its runs.</summary>
+    public long Bytes { get; set; }
+
     /// <summary>Resets the log for a new run of the sender, and removes the entries that the sender will not repeat.</summary>
     public void Follow(long senderIncarnation, ulong senderFloor)
     {
@@ -21,6 +27,7 @@ internal sealed class DeliveredLog
         {
             _incarnation = senderIncarnation;
             _floor = 0;
+            NewestBroadcast = 0;
             _delivered.Clear();
         }
 
@@ -34,8 +41,9 @@ internal sealed class DeliveredLog
     public bool Has(ulong messageId) => _delivered.Contains(messageId);
 
     /// <summary>Notes a delivery.</summary>
-    public void Add(ulong messageId)
+    public void Add(ulong messageId, bool isBroadcast = false)
     {
+        NewestBroadcast = Math.Max(NewestBroadcast, isBroadcast ? messageId : 0);
         _delivered.Add(messageId);
         if (_delivered.Count > Capacity)
         {

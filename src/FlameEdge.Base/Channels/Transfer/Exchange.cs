@@ -16,7 +16,7 @@ namespace FlameEdge.Channels.Transfer;
 /// departures. Sends that are awaited one after the other keep their order; concurrent sends may not.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Exchange : IAsyncDisposable
+public sealed partial class Exchange : IAsyncDisposable
 {
     private static readonly TimeSpan s_tickPeriod = TimeSpan.FromMilliseconds(50);
 
@@ -37,6 +37,7 @@ public sealed class Exchange : IAsyncDisposable
     private readonly PacketPump _pump;
     private readonly ITimer _timer;
     private readonly DropCounter _drops;
+    private Peer? _lastLeft;
     private uint _answerCount;
     private long _sent;
     private long _received;
@@ -68,7 +69,7 @@ public sealed class Exchange : IAsyncDisposable
         _time = time;
         _drops = new DropCounter(endpoint, _gate, logger);
         _mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
-        _outbox = new OutgoingTransfers(endpoint, options, time, Post, Wake);
+        _outbox = new OutgoingTransfers(endpoint, options, time, _backlogs, Post, Wake);
         _inbox = new Inbox(
             endpoint,
             port,
@@ -171,6 +172,7 @@ public sealed class Exchange : IAsyncDisposable
     {
         MessageLimits.Require(message);
         await ReadyAsync(message, cancellationToken);
+        await MakeRoomAsync(message, cancellationToken);
         var hash = ContentHash.Of(message.Head.Span, message.Body);
         Outgoing outgoing;
         lock (_gate)
@@ -206,6 +208,7 @@ public sealed class Exchange : IAsyncDisposable
             if (known?.Incarnation != peer.Incarnation)
             {
                 // If only its card changed, the peer has not been away, and no packet in transit is lost.
+                ResetLag(peer.Worker);
                 _inbox.Arrived(peer);
                 _outbox.Arrived(peer);
             }
@@ -219,9 +222,11 @@ public sealed class Exchange : IAsyncDisposable
     {
         lock (_gate)
         {
-            if (!_isDisposed && _peers.Remove(worker))
+            if (!_isDisposed && _peers.Remove(worker, out var peer))
             {
+                _lastLeft = peer;
                 _mailbox.Announce(new PeerLeft(worker));
+                ResetLag(worker);
                 _outbox.Departed(worker);
             }
         }
@@ -232,7 +237,7 @@ public sealed class Exchange : IAsyncDisposable
     {
         lock (_gate)
         {
-            _peers.Clear();
+            ForgetPeers();
             _outbox.Close($"worker {Endpoint.Self} has left");
             _inbox.Close();
         }
@@ -292,6 +297,10 @@ public sealed class Exchange : IAsyncDisposable
                     _meter?.Add(from, 0, packet.Length);
                     Dispatch(from, header, payload);
                     KeepTicking();
+                    if (_lag.Fetches)
+                    {
+                        ReviewLag();
+                    }
                 }
             }
         }
@@ -312,7 +321,7 @@ public sealed class Exchange : IAsyncDisposable
             }
 
             _isDisposed = true;
-            _peers.Clear();
+            ForgetPeers();
             _outbox.Close($"worker {Endpoint.Self} has closed the channel");
             _inbox.Close();
         }
@@ -333,7 +342,7 @@ public sealed class Exchange : IAsyncDisposable
             );
         }
 
-        // A message of one packet is not repeated while it may still be in transit.
+        // A message of one packet is not offered again while it may still be in transit.
         var whole = message.Head.Length + message.Body.Length;
         var onItsWay =
             _port.Pace + (s_quickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / _port.QuickPacketBytes));
@@ -345,15 +354,26 @@ public sealed class Exchange : IAsyncDisposable
             targets,
             isBroadcast,
             quorum,
-            _outbox.RepeatAfter + onItsWay,
+            IsBareEnd(message) ? _options.RepeatAfter : _outbox.RepeatAfter + onItsWay,
             _options,
             _time
-        );
+        )
+        {
+            Fetches = _backlogs.Fetches,
+        };
         outgoing.Completion = former?.Completion ?? outgoing.Completion;
+        if (isBroadcast && Backlogs.Counts(message))
+        {
+            _backlogs.Broadcast(outgoing.Id);
+        }
+
         _outbox.Begin(outgoing);
         KeepTicking();
         return outgoing;
     }
+
+    // Its sender leaves within seconds, so it is repeated early, however slow the line is.
+    private static bool IsBareEnd(Message message) => message is { Kind: MessageKind.End, Body.IsEmpty: true };
 
     // Uses a new id, because a receiver keeps one chunk size for each id. No receiver can have the whole former message.
     private void SendInSmallerChunks(Outgoing former)
@@ -418,6 +438,11 @@ public sealed class Exchange : IAsyncDisposable
             return false;
         }
 
+        if (IsLateEnd(from, header))
+        {
+            return true;
+        }
+
         if (!_peers.TryGetValue(from, out var peer) || header.Incarnation > peer.Incarnation)
         {
             _drops.CountEarly();
@@ -435,6 +460,13 @@ public sealed class Exchange : IAsyncDisposable
         return true;
     }
 
+    // On a slow line, a job's end waits behind models, and the news that its sender has left comes first.
+    private bool IsLateEnd(WorkerId from, PacketHeader header) =>
+        header is { Kind: PacketKind.Whole, MessageKind: MessageKind.End }
+        && _peers.Count == 0
+        && Endpoint.Role != Endpoint.OtherRole
+        && (_lastLeft?.Worker, _lastLeft?.Incarnation) == (from, header.Incarnation);
+
     private void Dispatch(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         switch (header.Kind)
@@ -447,6 +479,9 @@ public sealed class Exchange : IAsyncDisposable
                 break;
             case PacketKind.Chunk:
                 _inbox.TakeChunk(from, header, payload);
+                break;
+            case PacketKind.Mark:
+                _inbox.TakeMark(from, header);
                 break;
             case PacketKind.Gone:
                 _inbox.TakeGone(from, header.MessageId);
@@ -496,7 +531,7 @@ public sealed class Exchange : IAsyncDisposable
             return;
         }
 
-        foreach (var peer in Peers)
+        foreach (var peer in Listeners)
         {
             meter.Add(peer.Worker, bytes, 0);
         }

@@ -37,9 +37,20 @@ internal sealed class Inbox(
     /// <summary>True if a message is being assembled or waits for room.</summary>
     public bool HasWork => _assembling.Count > 0 || _waiting.Count > 0;
 
-    /// <summary>Handles a message that fits in one packet.</summary>
+    /// <inheritdoc cref="DeliveredLog.NewestBroadcast"/>
+    public ulong NewestBroadcastOf(WorkerId from) => _delivered.GetValueOrDefault(from)?.NewestBroadcast ?? 0;
+
+    /// <inheritdoc cref="DeliveredLog.Bytes"/>
+    public long BytesFrom(WorkerId from) => _delivered.GetValueOrDefault(from)?.Bytes ?? 0;
+
+    /// <summary>Handles a message that fits in one packet. It may come as the answer to a request for its only chunk.</summary>
     public void TakeWhole(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
+        if (HasWork && payload.Length > Outgoing.LargeAboveBytes)
+        {
+            TakeGone(from, header.MessageId);
+        }
+
         var log = LogOf(from, header);
         if (log.IsSettled(header.MessageId))
         {
@@ -54,14 +65,15 @@ internal sealed class Inbox(
                 return;
             }
 
-            log.Add(header.MessageId);
+            log.Add(header.MessageId, IsBroadcast(header));
+            log.Bytes += payload.Length > Outgoing.LargeAboveBytes ? payload.Length : 0;
             mailbox.Deliver(WholeMessage.Copy(from, header, payload));
         }
 
         Answer(from, header, PacketKind.Receipt);
     }
 
-    /// <summary>Handles a new or repeated offer of a message that is too long for one packet.</summary>
+    /// <summary>Handles a new or repeated offer of a large message.</summary>
     public void TakeOffer(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         var log = LogOf(from, header);
@@ -88,7 +100,7 @@ internal sealed class Inbox(
         }
 
         DropSuperseded(from, header);
-        var isRepeated = header.ToIncarnation != 0 && (header.Flags & PacketHeader.BroadcastFlag) != 0;
+        var isRepeated = header.ToIncarnation != 0 && IsBroadcast(header);
         if (header.BodyBytes > options.MaximumAssemblyBytes)
         {
             Answer(from, header, PacketKind.Refusal, (byte)RefusalReason.TooLarge);
@@ -123,6 +135,8 @@ internal sealed class Inbox(
             {
                 return;
             }
+
+            _delivered[from].Bytes += payload.Length;
         }
         catch (IOException)
         {
@@ -137,6 +151,15 @@ internal sealed class Inbox(
         else if (incoming.Refill())
         {
             Request(incoming);
+        }
+    }
+
+    /// <summary>Handles the answer to a probe. Unless more chunks were requested since, the missing ones are lost.</summary>
+    public void TakeMark(WorkerId from, PacketHeader header)
+    {
+        if (_assembling.TryGetValue((from, header.MessageId), out var incoming) && incoming.Requests == header.ChunkIndex)
+        {
+            Resume(incoming);
         }
     }
 
@@ -177,13 +200,13 @@ internal sealed class Inbox(
     {
         foreach (var incoming in _assembling.Values.ToArray())
         {
-            if (time.GetElapsedTime(incoming.ProgressAt) >= options.AssemblyTimeout)
+            if (time.GetElapsedTime(incoming.ProgressAt) >= options.AssemblyTimeout && !MayBeQueued(incoming))
             {
                 Drop(incoming, isKept: true);
             }
             else if (incoming.IsStalled(port) && IsThere(incoming.From, incoming.Offer.Incarnation))
             {
-                Resume(incoming);
+                Inquire(incoming);
             }
         }
 
@@ -218,6 +241,8 @@ internal sealed class Inbox(
         _waiting.Clear();
     }
 
+    private static bool IsBroadcast(PacketHeader header) => (header.Flags & PacketHeader.BroadcastFlag) != 0;
+
     private DeliveredLog LogOf(WorkerId from, PacketHeader header)
     {
         if (!_delivered.TryGetValue(from, out var log))
@@ -231,9 +256,18 @@ internal sealed class Inbox(
 
     private bool IsThere(WorkerId worker, long incarnation) => incarnationOf(worker) == incarnation;
 
+    // While the line is busy, a pause says nothing about the sender. The sender itself gives up after the hold timeout.
+    private bool MayBeQueued(Incoming incoming) =>
+        port.IsReceiving
+        && IsThere(incoming.From, incoming.Offer.Incarnation)
+        && time.GetElapsedTime(incoming.ProgressAt) < options.HoldTimeout;
+
     private bool HasRoomFor(long bytes)
     {
-        if (_assembling.Values.Count(incoming => time.GetElapsedTime(incoming.ProgressAt) < s_turnTimeout) >= options.MaximumAssemblies)
+        var active = _assembling.Values.Count(incoming =>
+            time.GetElapsedTime(incoming.ProgressAt) < s_turnTimeout || MayBeQueued(incoming)
+        );
+        if (active >= options.MaximumAssemblies)
         {
             return false;
         }
@@ -287,6 +321,20 @@ internal sealed class Inbox(
         Request(incoming);
     }
 
+    // A pause does not prove a loss: the chunks may be on a slow line that this agent cannot see, such as a bridge.
+    private void Inquire(Incoming incoming)
+    {
+        incoming.WaitLonger();
+        if (incoming.CanProbe)
+        {
+            answer(incoming.From, AnswerTo(incoming.Offer, PacketKind.Probe, 0) with { ChunkIndex = incoming.Requests }, []);
+        }
+        else
+        {
+            Resume(incoming);
+        }
+    }
+
     private void Resume(Incoming incoming)
     {
         incoming.Stall();
@@ -322,7 +370,7 @@ internal sealed class Inbox(
 
         _assembling.Remove((incoming.From, incoming.Offer.MessageId));
         _windows[incoming.From] = incoming.Window;
-        LogOf(incoming.From, incoming.Offer).Add(incoming.Offer.MessageId);
+        LogOf(incoming.From, incoming.Offer).Add(incoming.Offer.MessageId, IsBroadcast(incoming.Offer));
         mailbox.Deliver(
             new MessageArrived(incoming.From, incoming.Offer.Incarnation, incoming.Message, new BufferOwner(incoming.Dispose)),
             incoming.Offer.BodyBytes
@@ -357,16 +405,13 @@ internal sealed class Inbox(
     /// <summary>Drops partial broadcasts that a newer broadcast of the same kind replaces.</summary>
     private void DropSuperseded(WorkerId from, PacketHeader header)
     {
-        if ((header.Flags & PacketHeader.BroadcastFlag) == 0)
+        if (!IsBroadcast(header))
         {
             return;
         }
 
         bool IsOlder(WorkerId sender, PacketHeader offer) =>
-            sender == from
-            && offer.MessageKind == header.MessageKind
-            && (offer.Flags & PacketHeader.BroadcastFlag) != 0
-            && offer.MessageId < header.MessageId;
+            sender == from && offer.MessageKind == header.MessageKind && IsBroadcast(offer) && offer.MessageId < header.MessageId;
 
         foreach (var older in _assembling.Values.Where(incoming => IsOlder(incoming.From, incoming.Offer)).ToArray())
         {
@@ -407,7 +452,7 @@ internal sealed class Inbox(
             if (!isVoid)
             {
                 // The chunks of a broadcast may have been sent while the offer waited.
-                Start(from, offer, head, (offer.Flags & PacketHeader.BroadcastFlag) != 0);
+                Start(from, offer, head, IsBroadcast(offer));
             }
         }
     }

@@ -45,7 +45,6 @@ internal sealed class Incoming : IDisposable
     private TimeSpan _stallAfter;
     private int _tries;
     private bool _isAllLost;
-    private int _requests;
     private (int Request, int Index) _newest;
 
     public Incoming(
@@ -89,23 +88,29 @@ internal sealed class Incoming : IDisposable
     /// <summary>The number of chunks requested at once. The next message of this sender may start with it.</summary>
     public int Window => _window;
 
+    /// <summary>The number of requests so far.</summary>
+    public int Requests { get; private set; }
+
+    /// <summary>True if the sender can show whether chunks are late or lost. Senders up to f62a8d4f cannot.</summary>
+    public bool CanProbe => (Offer.Flags & PacketHeader.ProbeFlag) != 0;
+
     /// <summary>When a chunk last arrived (a timestamp).</summary>
     public long ProgressAt { get; private set; }
 
-    /// <summary>When the missing chunks were last requested (a timestamp).</summary>
+    /// <summary>When the missing chunks were last requested or probed for (a timestamp).</summary>
     public long AskedAt { get; private set; }
 
     /// <summary>True if all chunks are here. A body that was kept in a file may be complete from the start.</summary>
     public bool IsComplete => _here.Count == Offer.ChunkCount;
 
     /// <summary>
-    /// True if no chunk has arrived for so long that the requested ones count as lost. The timeout is longer while other bytes arrive and
-    /// no chunk was skipped, because the chunks are then probably queued.
+    /// True if no chunk has arrived for so long that the requested ones may be lost. The timeout is longer while other bytes arrive and
+    /// no chunk was skipped, because the chunks are then probably queued. A probe is cheap, so it needs less caution.
     /// </summary>
     public bool IsStalled(IPacketPort port)
     {
-        var isInLine = (port.IsReceiving || port.Silence < _options.StallAfter) && !IsOvertaken;
-        var usual = Max(_stallAfter, UsualPauses * port.Pace);
+        var isInLine = (port.IsReceiving || (!CanProbe && port.Silence < _options.StallAfter)) && !IsOvertaken;
+        var usual = CanProbe ? _stallAfter : Max(_stallAfter, UsualPauses * port.Pace);
         var patience = isInLine ? usual * MaximumStallFactor : usual;
         return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt))
             >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
@@ -179,15 +184,21 @@ internal sealed class Incoming : IDisposable
         return _nextToAsk > from;
     }
 
-    /// <summary>Treats the requested chunks as lost, halves the window and doubles the timeout.</summary>
+    /// <summary>Treats the requested chunks as lost, and halves the window.</summary>
     public void Stall()
     {
         IsRepair = true;
         _isAllLost = true;
         _window = Math.Max(1, _window / 2);
+        Refill();
+    }
+
+    /// <summary>Starts the timeout again, and doubles it.</summary>
+    public void WaitLonger()
+    {
+        AskedAt = _time.GetTimestamp();
         _stallAfter =
             _stallAfter * 2 < _options.StallAfter * MaximumStallFactor ? _stallAfter * 2 : _options.StallAfter * MaximumStallFactor;
-        Refill();
     }
 
     /// <summary>
@@ -197,7 +208,7 @@ internal sealed class Incoming : IDisposable
     public byte[] ToRequest()
     {
         AskedAt = _time.GetTimestamp();
-        _requests++;
+        Requests++;
         _listed.Clear();
         for (var index = _awaited.NextFrom(0); index >= 0; index = _awaited.NextFrom(index + 1))
         {
@@ -205,7 +216,7 @@ internal sealed class Incoming : IDisposable
             if (_isAllLost || !_askedIn.TryGetValue(index, out var request) || (request, index).CompareTo(_newest) < 0)
             {
                 _listed.Add(index);
-                _askedIn[index] = _requests;
+                _askedIn[index] = Requests;
             }
         }
 

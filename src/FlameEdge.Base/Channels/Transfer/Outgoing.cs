@@ -6,10 +6,13 @@ namespace FlameEdge.Channels.Transfer;
 /// <summary>A message on its way to one worker or to all of a role. Not thread-safe: its exchange's lock guards it.</summary>
 /// <remarks>
 /// The body is streamed once, up to the credit of the quorum-th fastest receiver. A chunk that is reported lost is sent again: to all if
-/// several receivers lost it, otherwise to that receiver.
+/// several receivers lost it, otherwise to that receiver. A receiver that fetches gets only the chunks that it asks for.
 /// </remarks>
 internal sealed class Outgoing
 {
+    /// <summary>A message above this size is sent again only on request. At 12 kB/s it takes a third of a second.</summary>
+    public const int LargeAboveBytes = 4 * 1024;
+
     // Reports of the same loss arrive close together; gathering them turns many repairs into one.
     private static readonly TimeSpan s_gatherFor = TimeSpan.FromMilliseconds(30);
 
@@ -23,6 +26,7 @@ internal sealed class Outgoing
     private int _pace;
     private bool _isPaceStale = true;
     private long _lossReportedAt;
+    private bool _hasProbes;
 
     public Outgoing(
         ulong id,
@@ -46,8 +50,7 @@ internal sealed class Outgoing
         _options = options;
         _time = time;
         _onTheWay = new(options.StallAfter, time);
-        var size = message.Head.Length + message.Body.Length;
-        ChunkCount = size <= chunkBytes ? 0 : (int)PacketHeader.CountOf(message.Body.Length, chunkBytes);
+        ChunkCount = Bytes <= chunkBytes ? 0 : (int)PacketHeader.CountOf(message.Body.Length, chunkBytes);
         Targets = targets.ToDictionary(peer => peer.Worker, peer => new Target(peer, time.GetTimestamp(), repeatAfter));
     }
 
@@ -64,6 +67,21 @@ internal sealed class Outgoing
     /// <summary>The number of chunks, or 0 if the message is one packet.</summary>
     public int ChunkCount { get; }
 
+    /// <summary>The number of chunks in its offer.</summary>
+    public int OfferedCount => Math.Max(1, ChunkCount);
+
+    /// <summary>The size of head and body.</summary>
+    public long Bytes => Message.Head.Length + Message.Body.Length;
+
+    /// <summary>True if a repeat is only an offer.</summary>
+    public bool IsLarge => ChunkCount > 0 || Bytes > LargeAboveBytes;
+
+    /// <summary>True if it travels in chunks, or a receiver has asked about its only packet.</summary>
+    public bool HasChunks => ChunkCount > 0 || _lossReportedAt != 0 || _hasProbes;
+
+    /// <summary>Tells whether a receiver has left the role's topic, so that only packets with its own address reach it.</summary>
+    public Predicate<WorkerId> Fetches { get; init; } = static _ => false;
+
     public UInt128 Hash { get; }
 
     public Dictionary<WorkerId, Target> Targets { get; }
@@ -72,8 +90,7 @@ internal sealed class Outgoing
     public TaskCompletionSource Completion { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Size of its largest packet.</summary>
-    public long PacketBytes =>
-        PacketHeader.Size + (ChunkCount == 0 ? Message.Head.Length + Message.Body.Length : Math.Min(ChunkBytes, Message.Body.Length));
+    public long PacketBytes => PacketHeader.Size + (ChunkCount == 0 ? Bytes : Math.Min(ChunkBytes, Message.Body.Length));
 
     /// <summary>True if a newer broadcast of the same kind has begun.</summary>
     public bool IsSuperseded { get; set; }
@@ -112,11 +129,13 @@ internal sealed class Outgoing
             _cursor = Math.Max(_cursor, credit);
         }
 
-        foreach (var index in lost)
+        // Any request for a message of one packet means that the packet is missing.
+        var fetches = IsBroadcast && Fetches(target.Worker);
+        foreach (var index in ChunkCount == 0 ? [0] : lost)
         {
-            if (index < _cursor && !_onTheWay.Has(index, target.Worker))
+            if ((index < _cursor || fetches || ChunkCount == 0) && !_onTheWay.Has(index, target.Worker, hearsAll: !fetches))
             {
-                (target.Lost ??= new ChunkMap(ChunkCount)).Add(index);
+                (target.Lost ??= new ChunkMap(OfferedCount)).Add(index);
                 if (_lossReportedAt == 0)
                 {
                     _lossReportedAt = _time.GetTimestamp();
@@ -141,6 +160,47 @@ internal sealed class Outgoing
         _onTheWay.Add(index, to?.Worker);
         return true;
     }
+
+    /// <summary>Records that a receiver wants to know whether its chunks are late or lost.</summary>
+    public void Probed(Target target, int probe)
+    {
+        target.Held(_time.GetTimestamp());
+        target.Probe = probe;
+        _hasProbes = true;
+    }
+
+    /// <summary>Takes a probe whose answer may be sent now, because the chunks for its receiver have left.</summary>
+    public (Target To, int Probe)? TakeProbe()
+    {
+        if (!_hasProbes)
+        {
+            return null;
+        }
+
+        _hasProbes = false;
+        foreach (var target in Targets.Values)
+        {
+            if (target is not { IsOpen: true, Probe: { } probe })
+            {
+                continue;
+            }
+
+            _hasProbes = true;
+            if (target.Lost is not { Count: > 0 } && !_onTheWay.IsLeaving(target.Worker))
+            {
+                target.Probe = null;
+                return (target, probe);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Records that the only packet of a large message is being sent without a request.</summary>
+    public void Sends(Target? to) => _onTheWay.Add(0, to?.Worker);
+
+    /// <summary>Records a reconnect. A chunk that took long to leave may have waited for it, or may be lost.</summary>
+    public void Reconnected() => _onTheWay.ForgetSent();
 
     /// <summary>Records that a chunk has left this process.</summary>
     public void Sent(int index, Target? to) => _onTheWay.Sent(index, to?.Worker);
@@ -179,7 +239,8 @@ internal sealed class Outgoing
                     continue;
                 }
 
-                to = TakeFromAll(index) > 1 ? null : target;
+                target.Lost.Remove(index);
+                to = !Fetches(target.Worker) && TakeFromOthers(index) ? null : target;
                 return true;
             }
         }
@@ -192,15 +253,16 @@ internal sealed class Outgoing
         return false;
     }
 
-    private int TakeFromAll(int index)
+    // Returns true if another receiver on the role's topic needs the chunk too.
+    private bool TakeFromOthers(int index)
     {
-        var count = 0;
-        foreach (var target in Targets.Values)
+        var isNeeded = false;
+        foreach (var target in Targets.Values.Where(target => !Fetches(target.Worker)))
         {
-            count += target.Lost?.Remove(index) is true && target.IsOpen ? 1 : 0;
+            isNeeded |= target.Lost?.Remove(index) is true && target.IsOpen;
         }
 
-        return count;
+        return isNeeded;
     }
 
     /// <summary>Returns how far the stream may go: the credit of the quorum-th fastest receiver that answers.</summary>
@@ -216,7 +278,8 @@ internal sealed class Outgoing
         List<int> credits =
         [
             .. Targets
-                .Values.Where(target =>
+                .Values.Where(target => !IsBroadcast || !Fetches(target.Worker))
+                .Where(target =>
                     target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.AnsweredAt) < silence))
                 )
                 .Select(target => target.IsHeld ? int.MaxValue : target.Credit)

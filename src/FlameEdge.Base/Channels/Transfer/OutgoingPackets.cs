@@ -9,26 +9,52 @@ namespace FlameEdge.Channels.Transfer;
 /// <param name="floor">The lowest id that the sender may still repeat.</param>
 internal readonly struct OutgoingPackets(long incarnation, ulong floor)
 {
-    // A single-packet message above this size is sent as a bulk packet, so that answers never wait behind it.
     private const int SmallBytes = 64 * 1024;
 
-    /// <summary>The message if it is one packet, and otherwise its offer.</summary>
-    public Outbound WholeOrOffer(Outgoing message, Target? to)
+    /// <summary>A message of one packet.</summary>
+    public Outbound Whole(Outgoing message, Target? to) =>
+        new(
+            to?.Worker,
+            Header(PacketKind.Whole, message, to),
+            BufferSegment.Concat(message.Message.Head, message.Message.Body),
+            IsBulk(message),
+            message.IsLarge ? () => message.Sent(0, to) : null
+        );
+
+    /// <summary>
+    /// The offer of a message. A message of one packet is offered as one chunk without a head. That offer takes the packet's connection, so
+    /// it arrives behind the packet.
+    /// </summary>
+    public Outbound Offer(Outgoing message, Target? to)
     {
-        var content = message.Message;
-        var header = Header(message.ChunkCount == 0 ? PacketKind.Whole : PacketKind.Offer, message, to);
-        var payload = message.ChunkCount == 0 ? BufferSegment.Concat(content.Head, content.Body) : new ReadOnlySequence<byte>(content.Head);
-        return new(to?.Worker, header, payload, payload.Length > SmallBytes);
+        var header = Header(PacketKind.Offer, message, to);
+        header = header with { Flags = (byte)(header.Flags | PacketHeader.ProbeFlag) };
+        return message.ChunkCount > 0
+            ? new(to?.Worker, header, new(message.Message.Head), IsBulk: false)
+            : new(to?.Worker, header with { HeadBytes = 0, BodyBytes = message.Bytes, ChunkCount = 1 }, default, IsBulk(message));
     }
 
+    /// <summary>
+    /// A chunk, or a message of one packet as a whole. A receiver of an earlier release would deliver it twice if it came as a chunk and as
+    /// a late packet.
+    /// </summary>
     public Outbound Chunk(Outgoing message, int index, Target? to) =>
-        new(to?.Worker, Header(PacketKind.Chunk, message, to) with { ChunkIndex = index }, message.Chunk(index), IsBulk: true, () =>
-            message.Sent(index, to)
-        );
+        message.ChunkCount == 0
+            ? Whole(message, to)
+            : new(to?.Worker, Header(PacketKind.Chunk, message, to) with { ChunkIndex = index }, message.Chunk(index), IsBulk: true, () =>
+                message.Sent(index, to)
+            );
+
+    /// <summary>The answer to a receiver's probe. It takes the connection of the chunks.</summary>
+    public Outbound Mark(Outgoing message, Target to, int probe) =>
+        new(to.Worker, Header(PacketKind.Mark, message.Id, to.Incarnation) with { ChunkIndex = probe }, default, IsBulk: true);
 
     /// <summary>The reply to an answer about a message that is no longer offered.</summary>
     public Outbound Gone(WorkerId to, PacketHeader answer) =>
         new(to, Header(PacketKind.Gone, answer.MessageId, answer.Incarnation), default, IsBulk: false);
+
+    // Answers wait behind any packet that is not bulk. On a slow line, a quarter of a chunk takes at most a second.
+    private static bool IsBulk(Outgoing message) => message.IsLarge && message.Bytes > Math.Min(SmallBytes, message.ChunkBytes / 4);
 
     private PacketHeader Header(PacketKind kind, Outgoing message, Target? to) =>
         Header(kind, message.Id, to?.Incarnation ?? 0) with

@@ -8,10 +8,14 @@ internal sealed class OutgoingTransfers(
     ChannelEndpoint endpoint,
     TransferOptions options,
     TimeProvider time,
+    Backlogs backlogs,
     Action<Outbound> post,
     Action wake
 )
 {
+    /// <summary>No message has this id. Its receipt means that the sender's packets may wait behind others on the receiver's line.</summary>
+    public const ulong BusyId = 0;
+
     // How long a slow answer is remembered: longer than most rounds take.
     private static readonly TimeSpan s_slowFor = TimeSpan.FromMinutes(5);
 
@@ -38,8 +42,8 @@ internal sealed class OutgoingTransfers(
     /// <summary>True if a present peer still lacks a message.</summary>
     public bool HasWork => _turns.Exists(message => message.IsOpen);
 
-    /// <summary>True if a message travels in chunks.</summary>
-    public bool HasChunks => _turns.Exists(static message => message.ChunkCount > 0);
+    /// <summary>True if a message may have a chunk to send.</summary>
+    public bool HasChunks => _turns.Exists(static message => message.HasChunks);
 
     private OutgoingPackets Packets => new(endpoint.Incarnation, Floor);
 
@@ -60,7 +64,7 @@ internal sealed class OutgoingTransfers(
         _outgoing[message.Id] = message;
         _turns.Add(message);
         _nextFloor = message.Id + 1;
-        SendOrOffer(message, message.IsBroadcast ? null : message.Targets.Values.First());
+        SendFirst(message, message.IsBroadcast ? null : message.Targets.Values.First());
         Review(message);
     }
 
@@ -94,7 +98,7 @@ internal sealed class OutgoingTransfers(
                 target.Returned(time.GetTimestamp());
                 if (target.IsOpen)
                 {
-                    SendOrOffer(message, target);
+                    Repeat(message, target);
                 }
             }
 
@@ -122,9 +126,16 @@ internal sealed class OutgoingTransfers(
     /// <summary>Handles a receiver's answer.</summary>
     public void Answered(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
+        if (header is { Kind: PacketKind.Receipt, MessageId: BusyId })
+        {
+            NoteBusy(from);
+            return;
+        }
+
+        backlogs.Answered(from, header.MessageId, header.Kind == PacketKind.Receipt);
         if (!_outgoing.TryGetValue(header.MessageId, out var message))
         {
-            if (header.Kind is PacketKind.Request or PacketKind.Hold)
+            if (header.Kind is PacketKind.Request or PacketKind.Hold or PacketKind.Probe)
             {
                 post(Packets.Gone(from, header));
             }
@@ -147,10 +158,17 @@ internal sealed class OutgoingTransfers(
             case PacketKind.Hold:
                 target.Held(time.GetTimestamp());
                 break;
-            case PacketKind.Request when header.ChunkCount == message.ChunkCount && header.Sequence > target.Sequence:
+            case PacketKind.Probe:
+                message.Probed(target, header.ChunkIndex);
+                break;
+            case PacketKind.Request when message.ChunkCount == 0 && target.IsHeld:
+                // A receiver of an earlier release still waits for the offered chunk after the packet has come as a whole.
+                post(Packets.Gone(from, header));
+                return;
+            case PacketKind.Request when message.IsLarge && header.ChunkCount == message.OfferedCount && header.Sequence > target.Sequence:
                 target.Sequence = header.Sequence;
                 List<int> lost = [];
-                var credit = ChunkRequest.Read(payload, message.ChunkCount, lost.Add);
+                var credit = ChunkRequest.Read(payload, message.OfferedCount, lost.Add);
                 message.Request(target, credit, (header.Flags & PacketHeader.RepairFlag) != 0, lost);
                 break;
             default:
@@ -183,11 +201,12 @@ internal sealed class OutgoingTransfers(
         {
             List<Target> open = [.. message.Targets.Values.Where(static target => target.IsOpen)];
             open.ForEach(static target => target.Reconnected());
+            message.Reconnected();
             Remind(message, open);
         }
     }
 
-    /// <summary>Returns the next chunk that may be sent, or null. The messages take turns.</summary>
+    /// <summary>Returns the next chunk or mark that may be sent, or null. The messages take turns.</summary>
     public Outbound? TakeChunk()
     {
         for (var tried = 0; tried < _turns.Count; tried++)
@@ -197,6 +216,11 @@ internal sealed class OutgoingTransfers(
             if (message.TryTakeChunk(out var index, out var to))
             {
                 return Packets.Chunk(message, index, to);
+            }
+
+            if (message.TakeProbe() is var (asker, probe))
+            {
+                return Packets.Mark(message, asker, probe);
             }
         }
 
@@ -252,26 +276,53 @@ internal sealed class OutgoingTransfers(
         return target;
     }
 
+    private void NoteBusy(WorkerId from)
+    {
+        foreach (var message in _turns)
+        {
+            message.Targets.GetValueOrDefault(from)?.Held(time.GetTimestamp());
+        }
+    }
+
+    private void SendFirst(Outgoing message, Target? to)
+    {
+        if (message is { ChunkCount: 0, IsLarge: true } && (to is null || backlogs.TrySendUnasked(to.Worker, message.Id)))
+        {
+            message.Sends(to);
+            post(Packets.Whole(message, to));
+        }
+        else
+        {
+            Repeat(message, to);
+        }
+
+        foreach (var worker in message.IsBroadcast ? backlogs.Fetching : [])
+        {
+            Repeat(message, message.Targets[worker]);
+        }
+    }
+
     private void Remind(Outgoing message, List<Target> due)
     {
         // A repeated broadcast is expensive if only a few receivers need it.
-        var isForAll = message.IsBroadcast && due.Count > 1 && due.Count > message.Targets.Count / 2;
+        var listening = due.Count(target => !backlogs.Fetches(target.Worker));
+        var isForAll = message.IsBroadcast && listening > 1 && listening > message.Targets.Count / 2;
         foreach (var target in due)
         {
             target.Repeated(time.GetTimestamp(), options.RepeatAtMost);
-            if (!isForAll)
+            if (!isForAll || backlogs.Fetches(target.Worker))
             {
-                SendOrOffer(message, target);
+                Repeat(message, target);
             }
         }
 
         if (isForAll)
         {
-            SendOrOffer(message, null);
+            Repeat(message, null);
         }
     }
 
-    private void SendOrOffer(Outgoing message, Target? to) => post(Packets.WholeOrOffer(message, to));
+    private void Repeat(Outgoing message, Target? to) => post(message.IsLarge ? Packets.Offer(message, to) : Packets.Whole(message, to));
 
     private void Review(Outgoing message)
     {

@@ -38,6 +38,9 @@ public readonly record struct PacketHeader
     /// <summary>Flag of a request that also lists what got lost.</summary>
     public const byte RepairFlag = 1;
 
+    /// <summary>In an offer: the sender answers probes.</summary>
+    internal const byte ProbeFlag = 2;
+
     private const uint Magic = 0x48434546; // "FECH"
     private const byte Version = 1;
     private const int ChecksumOffset = 88;
@@ -194,6 +197,7 @@ public readonly record struct PacketHeader
                 PacketKind.Chunk => HasGeometry && (uint)ChunkIndex < (uint)ChunkCount && payloadBytes == LengthOf(ChunkIndex),
                 PacketKind.Request => ChunkCount is > 0 and <= MaximumChunkCount,
                 PacketKind.Receipt or PacketKind.Hold or PacketKind.Refusal or PacketKind.Gone => payloadBytes == 0,
+                PacketKind.Probe or PacketKind.Mark => payloadBytes == 0,
                 _ => false,
             };
         if (!isSane)

@@ -31,6 +31,12 @@ public enum PacketKind : byte
 
     /// <summary>Sender to receiver: the requested message is no longer offered.</summary>
     Gone = 8,
+
+    /// <summary>Receiver to sender: requested chunks have not come. Only a sender whose offer allows it gets this.</summary>
+    Probe = 9,
+
+    /// <summary>Sender to receiver: the answer to a probe. It follows all chunks that were sent, so missing ones are lost.</summary>
+    Mark = 10,
 }
 
 /// <summary>Why a receiver will never take a message.</summary>

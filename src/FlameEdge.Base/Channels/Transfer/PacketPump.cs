@@ -81,7 +81,12 @@ internal sealed class PacketPump : IAsyncDisposable
         return _loops.DisposeAsync();
     }
 
-    private static Channel<Outbound> Bounded() => Queues.DropOldest<Outbound>(QueueCapacity, "packets");
+    // Packets are posted under the exchange's lock, so a dropped one can be reported as sent and lost.
+    private static Channel<Outbound> Bounded() => Queues.DropOldest<Outbound>(QueueCapacity, static dropped =>
+        {
+            Queues.CountDrop("packets");
+            dropped.Sent?.Invoke();
+        });
 
     private async Task PumpSmallAsync(CancellationToken stopping)
     {

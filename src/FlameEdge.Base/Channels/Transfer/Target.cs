@@ -27,6 +27,9 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     /// <summary>The chunks that the receiver lost, or null for none.</summary>
     public ChunkMap? Lost { get; set; }
 
+    /// <summary>The number in the receiver's probe, until it is answered.</summary>
+    public int? Probe { get; set; }
+
     /// <summary>The sequence number of the receiver's newest answer.</summary>
     public uint Sequence { get; set; }
 

@@ -38,6 +38,7 @@ public sealed class TransferOptions
 
     /// <summary>
     /// The time without an answer after which a sender repeats a message. It doubles each time, up to <see cref="RepeatAtMost"/>.
+    /// A message above 4 KiB is only offered again.
     /// </summary>
     public TimeSpan RepeatAfter { get; set; } = TimeSpan.FromMilliseconds(500);
 
