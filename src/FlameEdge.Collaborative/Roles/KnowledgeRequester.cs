@@ -43,7 +43,11 @@ internal sealed class KnowledgeRequester(
     /// <summary>
     /// The pending requests. Their numbers include the worker's incarnation, so that an answer to an earlier run matches none.
     /// </summary>
-    public PendingRequests Pending { get; } = new(context.Time) { Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16 };
+    public PendingRequests Pending { get; } =
+        new(context.Time, helper => (packets as ISlowChannel)?.ProgressOf(new(helper)) ?? 0)
+        {
+            Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16,
+        };
 
     private bool IsFree => context.Job.Canoe.Lockstep is null;
 

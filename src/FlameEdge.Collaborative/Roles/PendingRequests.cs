@@ -7,10 +7,13 @@ namespace FlameEdge.Collaborative.Roles;
 /// Tracks a site's pending requests: the helpers that were chosen, what each was asked, and their answers. Only the worker that was asked
 /// can answer.
 /// </summary>
-internal sealed class PendingRequests(TimeProvider time)
+/// <param name="time">The clock.</param>
+/// <param name="progressOf">Grows while bytes of a helper's packet arrive.</param>
+internal sealed class PendingRequests(TimeProvider time, Func<string, long> progressOf)
 {
     private const int MaxOpen = 16;
     private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_longestTransfer = TimeSpan.FromMinutes(10);
     private readonly List<OpenRequest> _open = [];
     private uint _last;
 
@@ -21,12 +24,13 @@ internal sealed class PendingRequests(TimeProvider time)
     }
 
     /// <summary>
-    /// True if the same request was sent less than ten seconds ago and is unanswered. This keeps a fast site from flooding slow helpers.
+    /// True if the same request is unanswered, and was sent less than ten seconds ago or its packet is arriving. This keeps a fast site from
+    /// flooding slow helpers, and a slow line from carrying a packet twice.
     /// </summary>
     public bool IsUnderWay(KnowledgeRequest request) =>
         _open.Exists(open =>
             !open.IsComplete
-            && time.GetElapsedTime(open.Since) < s_repeatAfter
+            && IsActive(open)
             && open.Request.WantsModel == request.WantsModel
             && open.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
             && open.Request.Excluded.SequenceEqual(request.Excluded)
@@ -103,6 +107,7 @@ internal sealed class PendingRequests(TimeProvider time)
         var parts = Split(open.Unhelped, helpers);
         parts.ForEach(part => part.Since = time.GetTimestamp());
         open.Parts = [.. open.Parts.Where(part => part.Helper is not null), .. parts];
+        open.Progress = ProgressOf(open);
         return [.. parts.Where(part => part.Helper is not null)];
     }
 
@@ -157,6 +162,20 @@ internal sealed class PendingRequests(TimeProvider time)
         return taken;
     }
 
+    private bool IsActive(OpenRequest open)
+    {
+        if (ProgressOf(open) is var progress && progress != open.Progress && time.GetElapsedTime(open.Since) < s_longestTransfer)
+        {
+            open.Progress = progress;
+            open.ActiveAt = time.GetTimestamp();
+        }
+
+        return time.GetElapsedTime(open.ActiveAt) < s_repeatAfter;
+    }
+
+    private long ProgressOf(OpenRequest open) =>
+        open.Parts.Sum(part => part is { IsAnswered: false, Helper: { } from } ? progressOf(from) : 0);
+
     private static List<Part> Split(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
     {
         if (request.WantsModel)
@@ -180,7 +199,12 @@ internal sealed class PendingRequests(TimeProvider time)
 
         public long Batch => batch;
 
-        public long Since => since;
+        public long Since { get; } = since;
+
+        /// <summary>When the request was sent, or its packet was last seen to arrive.</summary>
+        public long ActiveAt { get; set; } = since;
+
+        public long Progress { get; set; }
 
         public bool IsRanked { get; private set; }
 

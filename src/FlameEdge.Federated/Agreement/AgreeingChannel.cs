@@ -11,7 +11,11 @@ namespace FlameEdge.Federated.Agreement;
 /// </summary>
 /// <param name="inner">The channel; disposed with this one.</param>
 /// <param name="mark">The marker that the worker announces when it joins: one of the constants of <see cref="PeerCard"/>.</param>
-internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider time) : IChannel, IMeteredChannel, IPeerMeteredChannel
+internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider time)
+    : IChannel,
+        IMeteredChannel,
+        IPeerMeteredChannel,
+        ISlowChannel
 {
     private readonly Queue<ChannelEvent> _held = [];
     private readonly CancellationTokenSource _stopping = new();
@@ -31,6 +35,8 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     public ChannelTraffic Traffic => (inner as IMeteredChannel)?.Traffic ?? default;
 
     public void CountInto(PeerMeter meter) => (inner as IPeerMeteredChannel)?.CountInto(meter);
+
+    public long ProgressOf(WorkerId peer) => (inner as ISlowChannel)?.ProgressOf(peer) ?? 0;
 
     public Task JoinAsync(PeerCard card, CancellationToken cancellationToken) =>
         inner.JoinAsync(card with { Data = mark }, cancellationToken);

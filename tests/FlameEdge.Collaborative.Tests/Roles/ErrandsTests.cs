@@ -15,7 +15,28 @@ public class ErrandsTests
         Lineage = 1,
     };
 
-    private readonly PendingRequests _errands = new(new FakeTimeProvider());
+    private readonly FakeTimeProvider _time = new();
+    private readonly PendingRequests _errands;
+    private long _arrivedBytes = 500;
+
+    public ErrandsTests() => _errands = new(_time, _ => _arrivedBytes);
+
+    [Theory]
+    [InlineData(0, 11, false)]
+    [InlineData(12_000, 11, true)]
+    [InlineData(12_000, 601, false)]
+    public void A_request_is_not_repeated_while_its_packet_arrives(int bytes, int seconds, bool isUnderWay)
+    {
+        _errands.Rank(_errands.Begin(s_both, 0).Number, [new RankedHelper("whole", [1, 2], 0.9)]);
+
+        _time.Advance(TimeSpan.FromSeconds(seconds));
+        _arrivedBytes += bytes;
+
+        Assert.Equal(isUnderWay, _errands.IsUnderWay(s_both));
+        Assert.Equal(isUnderWay, _errands.IsUnderWay(s_both));
+        _time.Advance(TimeSpan.FromSeconds(10));
+        Assert.False(_errands.IsUnderWay(s_both));
+    }
 
     [Fact]
     public void Who_is_named_later_is_asked_for_the_class_that_the_first_did_not_know()
