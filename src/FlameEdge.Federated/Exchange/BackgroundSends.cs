@@ -26,8 +26,11 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
     }
 
     /// <summary>Sends to one worker until it has the message or <paramref name="isWanted"/>, called on any thread, is false.</summary>
-    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
-        _sends.Add(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
+    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) => _ = Start(to, message, isWanted);
+
+    /// <summary>Like <see cref="Send"/>. The task completes when the sending has ended, for any reason.</summary>
+    public Task Start(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
+        _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
 
     /// <summary>Broadcasts a message once. The channel itself delivers it to workers that lag behind.</summary>
     public void Broadcast(Message message, int quorum) =>

@@ -7,11 +7,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation, RingStanding Standing)> _handed = [];
     private (WorkerId Worker, RingStanding Target, long At)? _asked;
-    private long? _passingSince;
-
-    // While a model goes from member to member, no second copy is sent, unless a member is lost or it takes too long.
-    private bool IsPassing =>
-        _passingSince is { } since && time.GetElapsedTime(since) < round.Deadline / 4 && time.GetElapsedTime(since) < RingReports.Repeat;
+    private RingPass? _pass;
 
     private WorkerId? Next =>
         link
@@ -30,7 +26,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     /// <summary>Forgets the transfers to and from a member that has left or restarted.</summary>
     public void Lose(WorkerId member)
     {
-        _passingSince = null;
+        _pass?.Break();
         _handed.RemoveWhere(entry => entry.Worker == member);
         if (_asked?.Worker == member)
         {
@@ -59,16 +55,17 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     {
         if (_handed.Add((member, link.Present[member].Incarnation, table[member]?.Standing ?? work.Standing)))
         {
-            SendSnapshot(member, RingHead.State);
+            _ = SendSnapshot(member, RingHead.State);
         }
     }
 
     /// <summary>Sends the snapshot to all online members that have another state.</summary>
     public void HandToOthers()
     {
+        _pass?.Note(table.All.Count(member => member.Place.Standing == work.Standing));
         foreach (var (member, place) in table.All)
         {
-            if (!IsPassing && place.Standing != work.Standing && link.Present.ContainsKey(member))
+            if (_pass?.MayReach(member, round.Deadline) != true && place.Standing != work.Standing && link.Present.ContainsKey(member))
             {
                 HandTo(member);
             }
@@ -80,12 +77,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     {
         // A member that has not reported yet may not know this leader and would reject the model. That member gets the model after its
         // report.
-        _passingSince = null;
-        if (Next is { } next && table[next] is not null)
-        {
-            _passingSince = time.GetTimestamp();
-            PassOn();
-        }
+        _pass = Next is { } next && table[next] is not null ? new(next, SendSnapshot(next, RingHead.Pass), time) : null;
     }
 
     /// <summary>Sends the model to the member with the next higher name, so that each member sends it once.</summary>
@@ -93,13 +85,13 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     {
         if (Next is { } next)
         {
-            SendSnapshot(next, RingHead.Pass);
+            _ = SendSnapshot(next, RingHead.Pass);
         }
     }
 
-    private void SendSnapshot(WorkerId to, string kind)
+    private Task SendSnapshot(WorkerId to, string kind)
     {
         var standing = work.Standing;
-        link.Send(to, link.Head(kind), work.Snapshot(), () => work.Standing == standing);
+        return link.Start(to, link.Head(kind), work.Snapshot(), () => work.Standing == standing);
     }
 }

@@ -78,7 +78,10 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     }
 
     /// <summary>Sends to the running incarnation of a member while <paramref name="isWanted"/>, called on any thread, is true.</summary>
-    public void Send(WorkerId to, RingHead head, ReadOnlySequence<byte> body, Func<bool> isWanted)
+    public void Send(WorkerId to, RingHead head, ReadOnlySequence<byte> body, Func<bool> isWanted) => _ = Start(to, head, body, isWanted);
+
+    /// <summary>Like <see cref="Send"/>. The task completes when the sending has ended.</summary>
+    public Task Start(WorkerId to, RingHead head, ReadOnlySequence<byte> body, Func<bool> isWanted)
     {
         var incarnation = Present.GetValueOrDefault(to)?.Incarnation;
         var message = new Message
@@ -88,7 +91,11 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
             Head = FederatedJson.Write(head, RingJson.Default.RingHead),
             Body = body,
         };
-        _sends.Send(to, () => message, () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted());
+        return _sends.Start(
+            to,
+            () => message,
+            () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted()
+        );
     }
 
     /// <summary>Asks a member for its status, as long as this member coordinates.</summary>
