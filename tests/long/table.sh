@@ -34,6 +34,7 @@ storage-figures     fleet      release      How often a small update waits for t
 workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
 certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      weekly       Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
+drawn-lines         table      weekly       200 jobs with drawn size, codec, graph, rate and loss complete in twice the time of their lines
 fleet-faults        table      weekly       1,000 simulated fleets with drawn faults lose no round, row, version or specialist
 fleet-month         table      weekly       A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      weekly       Half an hour of broker restarts, dropped lines and kills
@@ -94,6 +95,16 @@ view-pictures       live       tool         Takes the pictures of docs/view.md
 docs() {
   build FlameEdge.sln
   run_explicit Cli.Tests -trait docs=slow
+}
+
+# ./test long drawn-lines [FIRST_SEED [COUNT]]
+# Plays whole jobs at mosquitto, behind slow lines on a virtual clock. ./test all has a few seeds. Takes about five minutes.
+# With a COUNT of 1, it prints every packet.
+drawn_lines() {
+  [[ $# -le 2 && "${1:-9} ${2:-200}" =~ ^[0-9]+\ [1-9][0-9]*$ ]] || usage
+  require mosquitto
+  build tests/FlameEdge.Mqtt.Tests
+  FLAMEEDGE_SEED=${1:-9} FLAMEEDGE_SEEDS=${2:-200} run_explicit Mqtt.Tests -trait long=drawn-lines -showLiveOutput
 }
 
 # ./test long fleet-faults [FIRST_SEED [COUNT]]

@@ -1,7 +1,7 @@
 namespace FlameEdge.Testing.Lines;
 
 /// <summary>Cuts a connection's bytes into MQTT packets.</summary>
-internal static class PacketReader
+public static class PacketReader
 {
     // What a client accepts at most, and a little.
     private const int LongestBytes = 32 * 1024 * 1024;
