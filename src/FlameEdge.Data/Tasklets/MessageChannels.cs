@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets.Messages;
 using FlameEdge.Topology;

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets.Messages;
 using FlameEdge.Topology;

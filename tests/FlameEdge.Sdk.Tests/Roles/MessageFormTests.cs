@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets.Messages;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Serialization;
+using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets.Messages;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
+using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -16,7 +17,7 @@ namespace FlameEdge.Tasklets.Messages;
 public sealed class MessageChannel
 {
     /// <summary>The size limit of a message as JSON: 1 MiB.</summary>
-    public const int MaximumBytes = 1024 * 1024;
+    public const int MaximumBytes = MessageForm.MaximumBytes;
 
     private readonly MessageSetup _setup;
     private readonly MessageReports _reports;

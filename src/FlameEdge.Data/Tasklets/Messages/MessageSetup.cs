@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Channels.Forms;
 using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
-namespace FlameEdge.Tasklets.Messages;
+namespace FlameEdge.Channels.Forms;
 
 /// <summary>The forms of a program's message types. Each is built when it is first needed. Thread-safe.</summary>
 /// <param name="own">The program's generated JSON code, for the types of fields that <see cref="FieldJson"/> lacks.</param>

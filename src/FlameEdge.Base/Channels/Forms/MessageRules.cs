@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
-namespace FlameEdge.Tasklets.Messages;
+namespace FlameEdge.Channels.Forms;
 
 /// <summary>The rules that keep a type from losing values on its way. They hold for a message and for each type within it.</summary>
 internal static class MessageRules

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Tasklets.Messages;
+namespace FlameEdge.Channels.Forms;
 
 /// <summary>One public property or field of a message's type, as a JSON value.</summary>
 internal sealed class MessageField

@@ -7,13 +7,15 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Tasklets.Messages;
+namespace FlameEdge.Channels.Forms;
 
 /// <summary>
 /// Writes and reads one type of message as a JSON object. The serializer cannot do this in a native build without generated code.
 /// </summary>
 internal sealed class MessageForm
 {
+    public const int MaximumBytes = 1024 * 1024;
+
     /// <summary>What a native build must keep of a message's type.</summary>
     public const DynamicallyAccessedMemberTypes Members =
         DynamicallyAccessedMemberTypes.PublicProperties
@@ -100,10 +102,10 @@ internal sealed class MessageForm
             throw new ArgumentException($"This {Name} does not fit its type: {error.Message}. Correct the value", nameof(message), error);
         }
 
-        return buffer.WrittenCount <= MessageChannel.MaximumBytes
+        return buffer.WrittenCount <= MaximumBytes
             ? buffer.WrittenMemory
             : throw new ArgumentException(
-                $"This {Name} has {buffer.WrittenCount} bytes as JSON, and the limit is {MessageChannel.MaximumBytes}. Send it in parts",
+                $"This {Name} has {buffer.WrittenCount} bytes as JSON, and the limit is {MaximumBytes}. Send it in parts",
                 nameof(message)
             );
     }

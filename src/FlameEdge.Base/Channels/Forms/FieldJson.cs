@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace FlameEdge.Tasklets.Messages;
+namespace FlameEdge.Channels.Forms;
 
 /// <summary>The types of fields that need no reflection, and so work in every native build. Each brings the type of its values.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
