@@ -47,8 +47,8 @@ hash_code_of() {
       ;;
     docs | microcontroller) hash_paths "${programs[@]}" tests/FlameEdge.Cli.Tests ;;
     service-figures) hash_paths "${programs[@]}" tests/FlameEdge.{Data,Live}.Tests ;;
-    cameras | certificates | config-released | dashboard | fleet-storm | halls | live-restarts | live-vibration | operator-steps | \
-      own-loops | same-bits | service-* | sites-released | stock-networks | windows | workbook-memory)
+    cameras | certificates | config-released | dashboard | fleet-storm | halls | lines-released | live-restarts | live-vibration | \
+      operator-steps | own-loops | same-bits | service-* | sites-released | stock-networks | windows | workbook-memory)
       hash_paths "${programs[@]}"
       ;;
     *) hash_paths "${programs[@]}" test 'tests/FlameEdge.*' ;;

@@ -20,6 +20,7 @@ fleet-faults-300    table      release      fleet-faults with 300 fleets
 fleet-kills         kills      release      Kills the agents, the controller and the broker of a fleet
 halls               fleet      release      Twelve real agents in three halls: each aggregator runs in its hall
 kill-cases          kills      release      Kills with workers that stay away, and with a damaged disk
+lines-released      lines      release      Workers of f62a8d4f and current ones in one job, with a slow line and lost packets
 live-pumps          table      release      200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
 live-vibration      live       release      Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      release      False alarms in five simulated weeks of fifty monitored machines
@@ -67,6 +68,7 @@ canoe-regression    learning   measurement  Canoe for a number in place of class
 codec-curves        learning   measurement  Accuracy against uploaded bytes for each codec
 detector-figures    live       measurement  Faults found and false alarms on recordings of machines
 engine-figures      learning   measurement  Speed and memory of both engines, side by side
+fast-rounds         lines      measurement  Rounds on a fast line, in turns with those of f62a8d4f
 fleet-figures       fleet      measurement  An idle agent, ten agents at once, and 500 under one controller
 frozen-figures      learning   measurement  A new last layer on a frozen ResNet-18, beside 3bb77835 and PyTorch
 journal-figures     live       measurement  Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
@@ -79,6 +81,7 @@ number-figures      learning   measurement  Errors of learned numbers, now and a
 reaction-times      table      measurement  How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
 round-figures       transport  measurement  Time, bytes and memory of rounds without training
 runtime-curves      learning   measurement  Both runtimes in one job, and LeNet on all of MNIST
+slow-rounds         lines      measurement  Time and bytes of rounds with a gateway behind 12 kB/s, also with delay and loss
 status-traffic      fleet      measurement  The bytes that a long job costs the device of the aggregator
 throughput          table      measurement  Megabytes a second through the embedded broker and through mosquitto
 tree-figures        learning   measurement  Boosted trees with their defaults on five data sets of plants, beside forests and boosting

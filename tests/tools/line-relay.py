@@ -1,11 +1,12 @@
-"""A slow, lossy line between two network namespaces. Called by ./test long line-figures, as root: unshare -n python3 line-relay.py …
+"""A slow, lossy line between two network namespaces. The long tests call it as root: unshare -n python3 line-relay.py …
   line-relay.py LOSS SEED copy BYTES          a plain TCP copy; prints its seconds
   line-relay.py LOSS SEED run FAR NEAR        runs the shell commands FAR (at 10.9.0.2) and NEAR (at 10.9.0.1) until NEAR ends
 The line carries 12 KB/s each way, takes 600 ms there and back, and drops what would wait for more than 2 s.
+LINE_ROUND_TRIP gives it another round trip, in seconds.
 At the end it prints how many bytes it was given: "line UP DOWN"."""
 import ctypes, fcntl, heapq, os, random, select, signal, socket, struct, subprocess, sys, threading, time
 
-RATE, ROUND_TRIP, LONGEST_QUEUE = 12_000, 0.6, 2.0
+RATE, ROUND_TRIP, LONGEST_QUEUE = 12_000, float(os.environ.get("LINE_ROUND_TRIP", 0.6)), 2.0
 NEW_NETWORK, TUN_WITHOUT_HEADER, TUNSETIFF = 0x40000000, 0x1001, 0x400454CA
 loss, seed, mode = float(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
 random.seed(seed)
