@@ -24,8 +24,8 @@ internal sealed class PendingRequests(TimeProvider time, Func<string, long> prog
     }
 
     /// <summary>
-    /// True if the same request is unanswered, and was sent less than ten seconds ago or its packet is arriving. This keeps a fast site from
-    /// flooding slow helpers, and a slow line from carrying a packet twice.
+    /// True if the same request is unanswered, and was sent less than ten seconds ago or its packet is arriving. This keeps a fast site
+    /// from flooding slow helpers, and a slow line from carrying a packet twice.
     /// </summary>
     public bool IsUnderWay(KnowledgeRequest request) =>
         _open.Exists(open =>

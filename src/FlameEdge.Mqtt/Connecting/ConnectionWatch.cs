@@ -43,7 +43,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving { get; private set; }
 
-    /// <summary>The time from the first to the last byte of the last large packet, or the time of the present one if that is longer.</summary>
+    /// <summary>The time from the first to the last byte of the last large packet, or that of the present one if it is longer.</summary>
     public TimeSpan PacketTime =>
         IsReceiving && time.GetElapsedTime(_largeSince) is var present && present > _lastPacketTime ? present : _lastPacketTime;
 

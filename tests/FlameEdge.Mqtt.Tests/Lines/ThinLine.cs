@@ -5,7 +5,7 @@ using FlameEdge.Testing.Lines;
 
 namespace FlameEdge.Mqtt.Tests.Lines;
 
-/// <summary>A line to a broker with a limited rate in each direction, on any clock. It records the transfer packets, and can lose them.</summary>
+/// <summary>A line to a broker with a limited rate, on any clock. It records the transfer packets, and can lose them.</summary>
 internal sealed class ThinLine : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);

@@ -56,7 +56,7 @@ public sealed partial class Exchange
         }
     }
 
-    /// <summary>Tells all peers that their packets may wait behind others on this worker's line, so that their sends do not time out.</summary>
+    /// <summary>Tells all peers that their packets may wait behind others on this line, so that their sends do not time out.</summary>
     internal void AnnounceBusy()
     {
         lock (_gate)

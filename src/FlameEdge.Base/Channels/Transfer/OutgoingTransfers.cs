@@ -13,7 +13,7 @@ internal sealed class OutgoingTransfers(
     Action wake
 )
 {
-    /// <summary>No message has this id. Its receipt means that the sender's packets may wait behind others on the receiver's line.</summary>
+    /// <summary>No message has this id. Its receipt means that packets may wait behind others on the receiver's line.</summary>
     public const ulong BusyId = 0;
 
     // How long a slow answer is remembered: longer than most rounds take.
