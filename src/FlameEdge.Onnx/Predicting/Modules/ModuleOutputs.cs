@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Modules;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Onnx.Predicting.Modules;
 
@@ -50,7 +51,7 @@ internal sealed class ModuleOutputs : IDisposable
             if (_predictsInput)
             {
                 TensorPrimitives.Subtract(own, sample, own);
-                results[row] = TensorPrimitives.SumOfSquares(own) / _width;
+                results[row] = PortableSums.SumOfSquares<float>(own) / _width;
             }
             else if (TensorPrimitives.IsNaNAny(sample))
             {
@@ -78,12 +79,20 @@ internal sealed class ModuleOutputs : IDisposable
         else if (_form == ModuleMetadata.Softmax)
         {
             // Without the shift, a logit above 88 would overflow.
-            TensorPrimitives.Subtract(outputs, TensorPrimitives.Max(outputs), outputs);
-            TensorPrimitives.SoftMax(outputs, outputs);
+            var largest = TensorPrimitives.Max(outputs);
+            foreach (ref var output in outputs)
+            {
+                output = (float)PortableMath.Exp((double)output - largest);
+            }
+
+            TensorPrimitives.Divide(outputs, PortableSums.Sum<float>(outputs), outputs);
         }
         else if (_form == ModuleMetadata.Sigmoid)
         {
-            TensorPrimitives.Sigmoid(outputs, outputs);
+            foreach (ref var output in outputs)
+            {
+                output = (float)(1 / (1 + PortableMath.Exp(-(double)output)));
+            }
         }
         else
         {
