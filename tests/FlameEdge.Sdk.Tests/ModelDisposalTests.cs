@@ -107,7 +107,14 @@ public sealed class ModelDisposalTests(LearnedPresses learned) : IClassFixture<L
     [Fact]
     public void A_disposed_result_opens_no_model()
     {
-        var result = new FlameEdgeResult(learned.Result.Folder, isTemporary: false, learned.Result.Record, note: null, "model.onnx", []);
+        var result = new FlameEdgeResult(
+            learned.Result.Folder,
+            isTemporary: false,
+            learned.Result.Record,
+            note: null,
+            "predictor.onnx",
+            []
+        );
         var model = result.Model;
 
         result.Dispose();

@@ -9,7 +9,7 @@ public partial class FolderOrderTests
     // "." is what lies in the large folder itself.
     private static readonly Dictionary<string, string> s_orders = new(StringComparer.Ordinal)
     {
-        ["Channels"] = ". | Presence | InMemory, Transfer",
+        ["Channels"] = ". | Forms, Presence | InMemory, Transfer",
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
         ["Data"] = ". | Csv, Released, Samples, Vibration | Code | Loading",
         ["Hosting"] = ". | Agents",
