@@ -1,0 +1,26 @@
+# The gateways of a hall add up their changes over the local network. Only their leader exchanges the model with the aggregator.
+job: uneven-lines
+seed: 1
+
+topology:
+  roles:
+    - name: trainer
+      isDataConsumer: true
+      datasets: { north: [fan-0, fan-1, fan-2, fan-3], south: [fan-4, fan-5, fan-6, fan-7] }
+    - { name: plant }
+  channels:
+    - { name: local, pair: [trainer, trainer], groupBy: [north, south], backend: tcp }
+    - { name: uplink, pair: [trainer, plant] }
+
+datasets:
+  - name: fans
+    devices: [fan-0, fan-1, fan-2, fan-3, fan-4, fan-5, fan-6, fan-7]
+    path: ../data/{device}.csv
+    label: state
+    standardize: pooled
+  - { name: test, path: ../data/test.csv, label: state, standardize: { like: fans } }
+evaluation: test
+
+model: { kind: mlp, hidden: [64, 64] }
+training: { learningRate: 0.1, epochs: 2, batchSize: 32 }
+rounds: { count: 12, deadline: 2m }
