@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs two jobs that differ only in their graph over the same uneven lines, and compares them. Afterwards nothing is running.
-#   samples/uneven-lines/run.sh hybrid|tree|coordinator|asynchronous [OPTION OF flame-edge run…]
+#   samples/uneven-lines/run.sh hybrid|tree|coordinator|asynchronous [--set KEY=VALUE…]
 
 # Each entry of "lines" is one line to the broker: its rate in kB/s, and the workers behind it. Other workers have no limit.
 pair=${1:-}
@@ -98,6 +98,7 @@ start_line() {
     [[ $unplaced != *" $worker "* ]] || behind+=("$worker")
     unplaced=${unplaced/ $worker / }
   done
+  [ ${#behind[@]} != 0 ] || fail "The line '${*:2}' has no worker of $file to itself. Correct 'lines' in $0."
   python3 $sample/line.py "$port" "$2" >"$logs/$1-relay.log" 2>&1 &
   relays+=($!)
   until_ready $! '^port' "$logs/$1-relay.log"
