@@ -28,6 +28,9 @@ case $pair in
 esac
 options=("${@:2}")
 
+# RATES replaces these lines, with a comma between two: RATES='12 trainer_0, 100 trainer_1 trainer_2'
+[ -z "${RATES:-}" ] || IFS=, read -ra lines <<<"$RATES"
+
 fail() {
   echo "$1" >&2
   exit 1
@@ -98,7 +101,7 @@ start_line() {
     [[ $unplaced != *" $worker "* ]] || behind+=("$worker")
     unplaced=${unplaced/ $worker / }
   done
-  [ ${#behind[@]} != 0 ] || fail "The line '${*:2}' has no worker of $file to itself. Correct 'lines' in $0."
+  [ ${#behind[@]} != 0 ] || fail "The line '${*:2}' has no worker of $file to itself. Write each line as a rate and workers: RATES='12 trainer_0'"
   python3 $sample/line.py "$port" "$2" >"$logs/$1-relay.log" 2>&1 &
   relays+=($!)
   until_ready $! '^port' "$logs/$1-relay.log"
