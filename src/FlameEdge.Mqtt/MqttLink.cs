@@ -120,6 +120,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>True while there is a connection that may be used.</summary>
     public bool IsConnected => _current.Live is not null;
 
+    /// <summary>The number of the present connection, from 1; 0 while there is none.</summary>
+    public int ConnectionNumber => _current.Live?.Number ?? 0;
+
     /// <summary>The time since the link last connected or lost its connection.</summary>
     public TimeSpan Lasted => _time.GetElapsedTime(_current.ChangedAt);
 
@@ -269,6 +272,32 @@ internal sealed partial class MqttLink : IAsyncDisposable
         {
             cancellationToken.ThrowIfCancellationRequested();
             await LetGoAsync(connection, exception);
+        }
+    }
+
+    /// <summary>Publishes on the present connection only. Returns false if there is none, or if it is lost meanwhile.</summary>
+    /// <exception cref="ChannelException">The broker refuses the message.</exception>
+    public async Task<bool> TryPublishNowAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken)
+    {
+        if (_current.Live is not { } connection)
+        {
+            return false;
+        }
+
+        try
+        {
+            await connection.PublishAsync(ToMessage(topic, new(payload), retain)).WaitAsync(cancellationToken);
+            return true;
+        }
+        catch (MqttRefusedException exception)
+        {
+            throw ErrorOf(exception);
+        }
+        catch (Exception exception) when (ConnectionTrouble.Is(exception))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            await LetGoAsync(connection, exception);
+            return false;
         }
     }
 

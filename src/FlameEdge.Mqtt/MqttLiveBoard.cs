@@ -15,6 +15,9 @@ namespace FlameEdge.Mqtt;
 /// </summary>
 internal sealed class MqttLiveBoard : ILiveBoard
 {
+    /// <summary>Why the class of a picture or clip is dropped.</summary>
+    public const string LateClasses = "the classes of single messages are not kept while the fleet's broker is away";
+
     // The retained messages of all devices come at once after a subscription.
     private const int Capacity = 65_536;
     private static readonly LiveKind[] s_requests = [LiveKind.Answer, LiveKind.Command];
@@ -40,8 +43,8 @@ internal sealed class MqttLiveBoard : ILiveBoard
     public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
         topic.RequirePostable(payload);
-        return topic.IsRetained
-            ? _session.RetainAsync(TextOf(topic), payload.ToArray(), cancellationToken)
+        return topic.IsRetained ? _session.RetainAsync(TextOf(topic), payload.ToArray(), cancellationToken)
+            : topic.Kind == LiveKind.Class ? PostClassAsync(topic, payload, cancellationToken)
             : _session.Control.PublishAsync(TextOf(topic), payload, retain: false, cancellationToken);
     }
 
@@ -112,6 +115,16 @@ internal sealed class MqttLiveBoard : ILiveBoard
             {
                 _held.Add(taken ?? Copy());
             }
+        }
+    }
+
+    // Programs act on a picture's class at once, so it never waits for another connection.
+    private async Task PostClassAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    {
+        if (!await _session.Control.TryPublishNowAsync(TextOf(topic), payload, retain: false, cancellationToken))
+        {
+            Queues.CountDrop("monitors");
+            throw new ChannelException(LateClasses);
         }
     }
 

@@ -59,6 +59,9 @@ internal sealed class PlayedAgent
     /// <summary>False while the connection is down.</summary>
     public bool IsListening { get; set; } = true;
 
+    /// <summary>The number of the connection to the broker.</summary>
+    public int Connection { get; set; }
+
     /// <summary>Gets the alarms from the next start on.</summary>
     public Notifier? Notifier { get; set; }
 
@@ -147,6 +150,7 @@ internal sealed class PlayedAgent
             DataFolder = AppContext.BaseDirectory,
             Open = static (_, _, _, _) => throw new InvalidOperationException("the test has no model files"),
             IsListening = () => IsListening,
+            Connection = () => Connection,
             Refuse = static (_, _, _) => Task.CompletedTask,
             Tell = Log.Add,
             Notifier = Notifier,

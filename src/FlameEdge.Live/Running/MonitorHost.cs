@@ -64,6 +64,9 @@ public sealed record MonitorHost
     /// <summary>Sends a ping to the broker on the connection for sensor messages, without waiting for the reply.</summary>
     internal Action Ping { get; init; } = static () => { };
 
+    /// <summary>Returns the number of the connection for which posts wait; 0 while there is none, or if they never wait.</summary>
+    internal Func<int> Connection { get; init; } = static () => 0;
+
     /// <summary>Reports that a message on a topic was rejected. Takes the topic and the reason.</summary>
     public required Func<string, string, CancellationToken, Task> Refuse { get; init; }
 

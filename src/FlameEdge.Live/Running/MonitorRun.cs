@@ -7,6 +7,7 @@ using FlameEdge.Live.Journal;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Running;
 
@@ -42,11 +43,15 @@ internal sealed class MonitorRun
     private bool _hasBegunToAsk;
     private bool _hasTurned;
 
+    // The board's connection when the classes were last taken.
+    private int _connection;
+
     /// <param name="played">The history of a replay; null to use the history in the agent's state.</param>
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
         _monitor = monitor;
         _host = host;
+        _connection = host.Connection();
         Journal = host.Journal ?? new(host.State, host.Time);
         _store = new(host.State, Journal);
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
@@ -133,11 +138,7 @@ internal sealed class MonitorRun
             _host.Tell(line);
         }
 
-        foreach (var classes in output.Classes.Chunk(StatesAtOnce))
-        {
-            await Task.WhenAll(classes.Select(one => PostAsync([one], cancellationToken)));
-        }
-
+        await PostClassesAsync(output.Classes, cancellationToken);
         var posts = output.Posts.ToLookup(IsFree(output.Posts));
         foreach (var states in posts[true].Chunk(_monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
         {
@@ -156,6 +157,25 @@ internal sealed class MonitorRun
         }
 
         await PostAsync(posts[false], cancellationToken);
+    }
+
+    // A turn can wait for the broker during a whole cut. The classes that have gathered meanwhile are too old to act on.
+    private async Task PostClassesAsync(IReadOnlyList<LivePost> classes, CancellationToken cancellationToken)
+    {
+        var before = _connection;
+        _connection = _host.Connection();
+        foreach (var some in classes.Chunk(StatesAtOnce))
+        {
+            if (_host.Connection() == before)
+            {
+                await Task.WhenAll(some.Select(one => PostAsync([one], cancellationToken)));
+            }
+            else
+            {
+                Array.ForEach(some, static _ => Queues.CountDrop("monitors"));
+                _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' drops the classes that have waited for a new connection");
+            }
+        }
     }
 
     // A turn can be cancelled or fail before it has stored anything. A later one then stores these.

@@ -35,6 +35,21 @@ public sealed class CameraMonitorTests
     }
 
     [Fact]
+    public async Task A_class_that_has_waited_for_a_new_connection_is_dropped_with_a_reason()
+    {
+        var agent = Start();
+        agent.Send(Topic, s_bad);
+
+        agent.Connection++;
+        await agent.TurnAsync();
+        agent.Send(Topic, s_good);
+        await agent.TurnAsync();
+
+        Assert.Equal(["ok"], ClassesOf(agent).Select(static one => one.Class));
+        Assert.Contains(agent.Log, static line => line.Contains("drops the classes", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_given_delay_holds_even_if_it_is_the_default_of_other_formats()
     {
         var agent = Start(new() { RaiseAfter = "30s" });

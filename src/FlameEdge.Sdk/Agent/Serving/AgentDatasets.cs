@@ -91,6 +91,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 IsListening = () => lines.Sensors()?.IsConnected == true,
                 BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
                 Ping = () => lines.Sensors()?.Ping(),
+                Connection = lines.Connection,
                 Refuse = new RefusalEvents(lines.PostEvent, time).ReportAsync,
                 FindRetained = async (prefixes, token) => await RetainedLive.FindAsync(await lines.Fleet.WaitAsync(token), prefixes, token),
                 LastActive = lastActive,

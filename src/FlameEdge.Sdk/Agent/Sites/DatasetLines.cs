@@ -22,6 +22,9 @@ internal sealed record DatasetLines(
     /// <summary>Returns why the sensors' own broker is missing; null if it is connected, or if they have none.</summary>
     public Func<string?> SensorFault { get; init; } = static () => null;
 
+    /// <inheritdoc cref="Live.MonitorHost.Connection"/>
+    public Func<int> Connection { get; init; } = static () => 0;
+
     /// <summary>The lines of an agent whose sensors use the fleet's broker.</summary>
     public static DatasetLines Of(MqttSession session) =>
         new(
@@ -32,5 +35,8 @@ internal sealed record DatasetLines(
             (json, token) => session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), json, token),
             Task.FromResult(session),
             session.Options.IsCluster
-        );
+        )
+        {
+            Connection = () => session.Control.ConnectionNumber,
+        };
 }

@@ -20,15 +20,16 @@ internal sealed class DistantBoard(Task<MqttSession> fleet, TopicScheme topics, 
     private volatile MqttSession? _session;
     private volatile bool _isEnding;
 
+    private int Connection => _session?.Control.ConnectionNumber ?? 0;
+
     /// <inheritdoc/>
     public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
         topic.RequirePostable(payload);
 
         // Programs act on a picture's class at once, so an old one must not reach them.
-        return topic.Kind == LiveKind.Class && _session is not { IsConnected: true }
-            ? DropAsync("the classes of single messages are not kept while the fleet's broker is away")
-            : AddAsync(topic, payload.ToArray());
+        int? connection = topic.Kind == LiveKind.Class ? Connection : null;
+        return connection == 0 ? DropAsync(MqttLiveBoard.LateClasses) : AddAsync(topic, payload.ToArray(), connection);
     }
 
     /// <inheritdoc/>
@@ -79,9 +80,9 @@ internal sealed class DistantBoard(Task<MqttSession> fleet, TopicScheme topics, 
         return Task.FromException(new ChannelException(why));
     }
 
-    private Task AddAsync(LiveTopic topic, byte[]? payload)
+    private Task AddAsync(LiveTopic topic, byte[]? payload, int? connection = null)
     {
-        if (!_waiting.TryAdd(topic, payload))
+        if (!_waiting.TryAdd(topic, payload, connection))
         {
             return DropAsync("too many messages wait for the fleet's broker; check the line to it");
         }
@@ -99,12 +100,14 @@ internal sealed class DistantBoard(Task<MqttSession> fleet, TopicScheme topics, 
             isLast = _isEnding;
             while (_waiting.Take() is { Count: > 0 } posts)
             {
-                await Task.WhenAll(posts.Select(post => ReportingAsync(SendAsync(post.Topic, post.Payload))));
+                await Task.WhenAll(posts.Select(post => ReportingAsync(SendAsync(post))));
             }
         }
 
-        Task SendAsync(LiveTopic topic, byte[]? payload) =>
-            payload is null ? board.ClearAsync(topic, cancellationToken) : board.PostAsync(topic, payload, cancellationToken);
+        Task SendAsync(WaitingPost post) =>
+            post.Connection is { } only && only != Connection ? DropAsync(MqttLiveBoard.LateClasses)
+            : post.Payload is null ? board.ClearAsync(post.Topic, cancellationToken)
+            : board.PostAsync(post.Topic, post.Payload, cancellationToken);
     }
 
     private async Task SendEventsAsync(MqttSession session, CancellationToken cancellationToken)

@@ -2,7 +2,7 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Agent.Sites;
 
-/// <summary>The monitors' messages that wait for the fleet's broker. A retained topic keeps only its newest one. Thread-safe.</summary>
+/// <summary>The monitors' messages that wait for a broker. A retained topic keeps only its newest one. Thread-safe.</summary>
 internal sealed class WaitingPosts
 {
     /// <summary>The limit of messages that are not retained: replies, and the classes of pictures.</summary>
@@ -18,29 +18,30 @@ internal sealed class WaitingPosts
     private const int AtOnce = 32;
 
     private readonly Lock _gate = new();
-    private readonly Queue<(LiveTopic Topic, byte[]? Passing)> _order = new();
+    private readonly Queue<WaitingPost> _order = new();
     private readonly Dictionary<LiveTopic, byte[]?> _retained = [];
     private int _passingBytes;
 
     /// <summary>Adds a message, or a deletion for null. Returns false if there is no room.</summary>
-    public bool TryAdd(LiveTopic topic, byte[]? payload)
+    /// <param name="connection">See <see cref="WaitingPost.Connection"/>.</param>
+    public bool TryAdd(LiveTopic topic, byte[]? payload, int? connection = null)
     {
         lock (_gate)
         {
-            return topic.IsRetained ? TryRetain(topic, payload) : TryPass(topic, payload);
+            return topic.IsRetained ? TryRetain(topic, payload) : TryPass(new(topic, payload, connection));
         }
     }
 
     /// <summary>Removes the oldest messages that can be sent side by side. The parts of a reply come one by one.</summary>
-    public IReadOnlyList<(LiveTopic Topic, byte[]? Payload)> Take()
+    public IReadOnlyList<WaitingPost> Take()
     {
-        List<(LiveTopic Topic, byte[]? Payload)> taken = [];
+        List<WaitingPost> taken = [];
         lock (_gate)
         {
             while (taken.Count < AtOnce && _order.TryDequeue(out var next))
             {
-                _passingBytes -= next.Passing?.Length ?? 0;
-                taken.Add((next.Topic, _retained.Remove(next.Topic, out var newest) ? newest : next.Passing));
+                _passingBytes -= next.Payload?.Length ?? 0;
+                taken.Add(_retained.Remove(next.Topic, out var newest) ? next with { Payload = newest } : next);
                 if (next.Topic is { IsRetained: false, Kind: not LiveKind.Class })
                 {
                     break;
@@ -61,22 +62,22 @@ internal sealed class WaitingPosts
                 return false;
             }
 
-            _order.Enqueue((topic, null));
+            _order.Enqueue(new(topic, null, null));
         }
 
         _retained[topic] = payload;
         return true;
     }
 
-    private bool TryPass(LiveTopic topic, byte[]? payload)
+    private bool TryPass(WaitingPost post)
     {
         if (_order.Count - _retained.Count == MaxPassing || _passingBytes >= MaxPassingBytes)
         {
             return false;
         }
 
-        _passingBytes += payload?.Length ?? 0;
-        _order.Enqueue((topic, payload));
+        _passingBytes += post.Payload?.Length ?? 0;
+        _order.Enqueue(post);
         return true;
     }
 }
