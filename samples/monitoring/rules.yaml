@@ -29,6 +29,13 @@ groups:
         annotations:
           summary: "{{ $value }} jobs have failed"
           description: "`flame-edge job list` names them and the reason."
+      - alert: FlameEdgeProblem
+        expr: flameedge_problem_open{flameedge_problem_kind!="lost"} > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.flameedge_problem_kind }}: {{ $labels.flameedge_job_name }} {{ $labels.flameedge_agent_name }}"
+          description: "`flame-edge doctor` gives the reason and the remedy."
       - alert: FlameEdgeDeviceAlarm
         expr: flameedge_agent_alarms > 0
         for: 1m

@@ -21,6 +21,9 @@ internal sealed record AlarmSource(string Agent, string? Dataset = null, string?
     /// <summary>For an alarm of the sender about itself, what it concerns, such as <c>broker</c>.</summary>
     public string? Subject { get; init; }
 
+    /// <summary>The job that a controller's message concerns; null for none.</summary>
+    public string? Job { get; init; }
+
     /// <summary>The source's key in the state store.</summary>
     [JsonIgnore]
     public string Key =>

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 
@@ -14,6 +15,7 @@ namespace FlameEdge.Mqtt;
 /// {prefix}/live/{agent}/{dataset}/{device}/state | alarm | question | answer | command | refusal | history
 /// {prefix}/live/{agent}/{dataset}/model
 /// {prefix}/live/{agent}/devices
+/// {prefix}/live/_fleet/problems
 /// homeassistant/device/{agent}/{dataset}_{device}/config, homeassistant/status
 /// </code>
 /// Names come from a plan that was checked; what arrives from the network is only compared and looked up.</remarks>
@@ -61,10 +63,11 @@ public sealed class TopicScheme
     public string AnyAlive() => $"{_prefix}/fleet/{Any}/alive";
 
     /// <summary>The topic of a job or fleet message, or the filter for such messages of all agents.</summary>
+    /// <remarks>The problems are below <c>live</c>, where the rights of 0.4.0 let controllers write and people read.</remarks>
     public string Notice(BulletinTopic topic) =>
-        topic.Job is { } job
-            ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
-            : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
+        topic.Kind == BulletinKind.Problems ? $"{_prefix}/live/{BulletinTopic.WholeFleet}/problems"
+        : topic.Job is { } job ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
+        : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
 
     /// <summary>The topic of a job or fleet message without the prefix, which a bridge may change.</summary>
     public string Place(BulletinTopic topic) => Notice(topic)[(_prefix.Length + 1)..];
@@ -111,6 +114,7 @@ public sealed class TopicScheme
             [var first, "job", var job, var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(
                 new BulletinTopic(new JobId(job), new AgentId(agent), kind)
             ),
+            [var first, "live", BulletinTopic.WholeFleet, "problems"] when first == _prefix => new NoticeTopic(ProblemList.Topic),
             [var first, "live", var agent, "devices"] when first == _prefix => new LiveDataTopic(
                 new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)
             ),

@@ -89,6 +89,7 @@ internal sealed class ViewServer : IAsyncDisposable
         builder.Services.AddSingleton<ClassBoard>().AddHostedService(static services => services.GetRequiredService<ClassBoard>());
         builder.Services.AddSingleton<AgentBoard>().AddHostedService(static services => services.GetRequiredService<AgentBoard>());
         builder.Services.AddSingleton<JobBoard>().AddHostedService(static services => services.GetRequiredService<JobBoard>());
+        builder.Services.AddSingleton<ProblemBoard>().AddHostedService(static services => services.GetRequiredService<ProblemBoard>());
         if (settings["FlameEdge:Mqtt:CertificateFile"] is { Length: > 0 })
         {
             builder.Services.AddSingleton<CertificateWarning>();
@@ -147,7 +148,8 @@ internal sealed class ViewServer : IAsyncDisposable
         var requests = new PageRequests(client, time);
         var certificates = app.Services.GetService<CertificateWarning>();
         var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", certificates, time);
-        var devices = new DeviceStreams(board, app.Services.GetRequiredService<ClassBoard>(), beat, new(app.Lifetime));
+        var problems = app.Services.GetRequiredService<ProblemBoard>();
+        var devices = new DeviceStreams(board, app.Services.GetRequiredService<ClassBoard>(), problems, beat, new(app.Lifetime));
         var posts = new DevicePosts(board, client, requests);
         app.MapGet("/api/devices", devices.SendAsync).AllowViewers();
         app.MapPost("/api/answer", posts.AnswerAsync);

@@ -71,6 +71,7 @@ internal static class TopicList
         {
             Text = "also `echo` and `session`, with which the controller tests its own connection",
         },
+        Of(ProblemList.Topic, "the active controller", "operators, people, dashboards", [("Problems", typeof(ProblemList))]),
         OfFleet(new("{operator}"), BulletinKind.Event, "an operator", "controllers", ("Question to controllers", typeof(FleetQuestion))),
         new(
             new CertificateTopics("flameedge").Of("{member}", "{member}"),

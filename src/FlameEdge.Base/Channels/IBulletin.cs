@@ -73,6 +73,9 @@ public enum BulletinKind
 
     /// <summary>An agent's connection status: session, connection number, online or lost. Only the transport writes it.</summary>
     Alive,
+
+    /// <summary>The problems of the whole fleet. It has one topic, with <c>_fleet</c> in the place of the agent.</summary>
+    Problems,
 }
 
 /// <summary>The topic of a notice about a job or the fleet. It names one agent, or all agents for watching.</summary>
@@ -91,6 +94,12 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
 
     /// <summary>The size limit of an agent's configuration, which is the only retained notice that is not a summary.</summary>
     public const int MaximumConfigBytes = 64 << 10;
+
+    /// <summary>The size limit of the list of problems. A fleet has only one.</summary>
+    internal const int MaximumProblemsBytes = 16 << 10;
+
+    /// <summary>Takes the place of the agent in the topic of the problems. No agent can have this name.</summary>
+    internal const string WholeFleet = "_fleet";
 
     /// <summary>The maximum number of agents that a controller accepts.</summary>
     internal const int MaxAgents = 20_000;
@@ -126,7 +135,13 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     internal int MaxWaiting => Agent is null ? 2 * MaxAgents : FewNotices;
 
     /// <summary>The size limit of a retained notice on this topic.</summary>
-    internal int MaxBytes => Kind == BulletinKind.Config ? MaximumConfigBytes : MaximumRetainedBytes;
+    internal int MaxBytes =>
+        Kind switch
+        {
+            BulletinKind.Config => MaximumConfigBytes,
+            BulletinKind.Problems => MaximumProblemsBytes,
+            _ => MaximumRetainedBytes,
+        };
 
     internal void RequirePostable(ReadOnlyMemory<byte> json)
     {

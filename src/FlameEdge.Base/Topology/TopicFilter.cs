@@ -18,7 +18,7 @@ public static class TopicFilter
         "here/+/+/+/+/+",
     ];
 
-    private static readonly string[] s_live = ["live/+/devices", "live/+/+/model", "live/+/+/+/+"];
+    private static readonly string[] s_live = ["live/+/devices", "live/_fleet/problems", "live/+/+/model", "live/+/+/+/+"];
 
     /// <summary>The reason why a text is not a valid filter for sensor topics; null if it is valid.</summary>
     /// <remarks>A filter may begin with <c>+</c> if it cannot match the messages of jobs and of the fleet.</remarks>

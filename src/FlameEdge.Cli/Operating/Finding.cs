@@ -11,4 +11,7 @@ internal sealed record Finding(bool IsWell, string What, string Text, int Code =
 {
     /// <summary>True for a note, which is not a fault but is worth knowing.</summary>
     public bool IsNote { get; init; }
+
+    /// <summary>True for a line of the list of problems. It decides the exit code only if all other checks pass.</summary>
+    public bool IsOfList { get; init; }
 }

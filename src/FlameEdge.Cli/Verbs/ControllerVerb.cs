@@ -56,7 +56,7 @@ internal static class ControllerVerb
         };
         var notify = new Option<string?>("--notify-file")
         {
-            Description = "file with the address of a webhook; it gets a message when an agent has been lost for five minutes",
+            Description = "file with the address of a webhook; it gets the problems of the fleet, such as lost agents and failed jobs",
             HelpName = "FILE",
         };
         var standby = new Option<bool>("--standby")

@@ -57,7 +57,7 @@ internal static class DoctorVerb
                     parsed.InvocationConfiguration.Output.WriteLine($"{mark} {finding.What}: {finding.Text}");
                 }
 
-                return found.Find(finding => !finding.IsWell)?.Code ?? ExitCode.Ok;
+                return found.OrderBy(finding => finding.IsOfList).FirstOrDefault(finding => !finding.IsWell)?.Code ?? ExitCode.Ok;
             }
         );
         return verb;
@@ -139,26 +139,19 @@ internal static class DoctorVerb
         try
         {
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var notices = await session.ReadAsync(FleetReading.Topics, cancellationToken);
+            var notices = await session.ReadAsync([.. FleetReading.Topics, ProblemList.Topic], cancellationToken);
             var agents = FleetReading.Of(notices, session.Senders);
             var controller = notices.GetValueOrDefault(BulletinTopic.OfFleet(session.Controller, BulletinKind.Birth)) is { } birth
                 ? FleetJson.Read(birth.Json.Span, FleetJson.Default.ControllerBirth)
                 : null;
+            var problems = await ProblemFindings.ReadAsync(session, controller, notices, cancellationToken);
             return
             [
                 new(true, "broker", "reached"),
                 await EchoAsync(session, asking.Timeout(parsed), cancellationToken),
                 await RightsFinding.OfAsync(session.Session, asking.Timeout(parsed), cancellationToken),
                 .. await ClusterFindings.ReadAsync(session.Session, agents.Select(static agent => agent.Birth), cancellationToken),
-                controller is null
-                    ? new(
-                        false,
-                        "controller",
-                        $"'{session.Controller}' has never connected to this broker with this --prefix; "
-                            + "start it with `flame-edge controller`, or name another with --controller",
-                        ExitCode.TimedOut
-                    )
-                    : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
+                .. problems,
                 .. StandbyFindings.Of([.. notices.Values]),
                 new(true, "agents", $"{agents.Count} have announced themselves"),
                 new(true, "clocks", "may differ, because each program measures leases with its own clock"),

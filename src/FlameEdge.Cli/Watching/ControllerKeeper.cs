@@ -23,7 +23,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
     private string? _reported;
 
-    /// <summary>The webhook that is told of lost agents; null for none.</summary>
+    /// <summary>The webhook that gets the fleet's problems; null for none.</summary>
     public WebhookSettings? Webhook { get; init; }
 
     /// <summary>Checks once a minute whether this gateway should run the controller, until cancelled.</summary>

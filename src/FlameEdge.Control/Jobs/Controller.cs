@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -57,6 +58,12 @@ public sealed class Controller(
     /// <summary>The agents' reports on which models they use on live data. If null, the trial of a new model ends after a week.</summary>
     public ILiveBoard? Live { get; init; }
 
+    /// <summary>The controller's name.</summary>
+    internal string Name => options.Name;
+
+    /// <summary>The fleet's problems. Use them only in <see cref="AskAsync"/>.</summary>
+    internal ProblemBook Problems => LazyInitializer.EnsureInitialized(ref field, () => new(_core));
+
     /// <summary>Runs until cancelled.</summary>
     /// <exception cref="ChannelException">Another controller is in charge (<see cref="ChannelFault.Fenced"/>).</exception>
     /// <exception cref="StateException">The controller's state cannot be written.</exception>
@@ -69,6 +76,7 @@ public sealed class Controller(
             GiveBackMemoryAsync = GiveBackMemoryAsync,
             NeedsWholeFile = NeedsWholeFile,
             Live = Live,
+            Problems = Problems,
             Loaded = _loaded,
         };
         await using var loop = new ControllerLoop(parts, channels, cancellationToken);

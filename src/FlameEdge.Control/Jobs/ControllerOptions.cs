@@ -22,8 +22,8 @@ public sealed class ControllerOptions
     public string? Policy { get; set; }
 
     /// <summary>
-    /// File whose first line is the address of a webhook. The controller notifies it when an agent has been lost for five minutes, and when
-    /// that agent returns. By default there is no webhook.
+    /// File whose first line is the address of a webhook. The controller notifies it when a problem of the fleet begins or ends, such as
+    /// a lost agent or a failed job. By default there is no webhook.
     /// </summary>
     public string? NotifyFile { get; set; }
 

@@ -31,6 +31,7 @@ namespace FlameEdge.Control.Fleet;
 [JsonSerializable(typeof(ControllerConfig))]
 [JsonSerializable(typeof(FleetQuestion))]
 [JsonSerializable(typeof(FleetListing))]
+[JsonSerializable(typeof(ProblemList))]
 [JsonSerializable(typeof(JobEvent))]
 [JsonSerializable(typeof(JobSummary))]
 [JsonSerializable(typeof(JsonElement))]

@@ -28,6 +28,30 @@ internal sealed class AlarmBook(NotifyLog log)
         _restored.Add(record.Source.Key);
     }
 
+    /// <inheritdoc cref="Notifier.Adopt"/>
+    public void Adopt(IReadOnlyList<AlarmChange> reported, Func<AlarmSource, LiveAlarm, bool> isReplaced)
+    {
+        foreach (var (key, record) in _records.ToList())
+        {
+            if ((record.Present ?? record.Reported) is { } alarm && isReplaced(record.Source, alarm))
+            {
+                _records.Remove(key);
+                Unsaved.Add(key);
+            }
+        }
+
+        foreach (var (source, alarm) in reported)
+        {
+            _records[source.Key] = new()
+            {
+                Source = source,
+                Present = alarm,
+                Reported = alarm,
+            };
+            Unsaved.Add(source.Key);
+        }
+    }
+
     /// <summary>Applies changes that have happened together, and returns the messages to send at once.</summary>
     public List<Notification> Take(IReadOnlyList<AlarmChange> changes, DateTimeOffset now)
     {

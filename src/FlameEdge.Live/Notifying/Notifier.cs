@@ -85,6 +85,34 @@ internal sealed class Notifier : IAsyncDisposable
         _changed.Send();
     }
 
+    /// <summary>The alarms that are on.</summary>
+    /// <param name="isReported">True for those whose beginning is in the queue or sent, and whose end is not.</param>
+    public List<AlarmChange> Alarms(bool isReported)
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. from record in _book.Records
+                let alarm = isReported ? record.Reported : record.Present
+                where alarm is not null
+                select new AlarmChange(record.Source, alarm),
+            ];
+        }
+    }
+
+    /// <summary>Takes over the alarms that another program has reported. This sends nothing.</summary>
+    /// <param name="isReplaced">Chooses the own alarms that the other program has followed since.</param>
+    public void Adopt(IReadOnlyList<AlarmChange> reported, Func<AlarmSource, LiveAlarm, bool> isReplaced)
+    {
+        lock (_gate)
+        {
+            _book.Adopt(reported, isReplaced);
+        }
+
+        _changed.Send();
+    }
+
     /// <summary>Queues and stores a message that belongs to no alarm, and has no end.</summary>
     public Task AnnounceAsync(AlarmSource source, string text)
     {

@@ -32,7 +32,7 @@ internal static class PageLink
         return page is not null;
     }
 
-    /// <summary>The link of a message: to the card of its device, to its agent, or to the first screen.</summary>
+    /// <summary>The link of a message: to the card of its device, to its job, to its agent, or to the first screen.</summary>
     /// <param name="page">A result of <see cref="TryParse"/>.</param>
     public static string Of(string page, Notification message)
     {
@@ -42,6 +42,7 @@ internal static class PageLink
             { Source: { Dataset: { } dataset, Level: { } level } } =>
                 $"{page}#incident={agent}/{Uri.EscapeDataString(dataset)}/{Uri.EscapeDataString(level)}",
             { State: Notification.Summary or Notification.Test } => page,
+            { Source.Job: { } job } => $"{page}#job={Uri.EscapeDataString(job)}",
             _ => $"{page}#agents=all&open={agent}",
         };
         return link.Length <= LongestLink ? link : page;

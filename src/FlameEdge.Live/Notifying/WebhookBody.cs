@@ -66,6 +66,11 @@ internal static class WebhookBody
             json.WriteString("device", message.Source.Device);
         }
 
+        if (message.Source.Job is { } job)
+        {
+            json.WriteString("job", job);
+        }
+
         if (message.Source.Place is { } place)
         {
             json.WriteString("place", place);

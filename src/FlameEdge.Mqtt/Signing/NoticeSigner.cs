@@ -67,7 +67,8 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     public Bulletin Read(BulletinTopic topic, string place, byte[] message)
     {
         if (
-            topic.Kind is not (BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config or BulletinKind.Birth)
+            topic.Kind
+                is not (BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config or BulletinKind.Birth or BulletinKind.Problems)
             || SignedText.Split(message) is not var (body, signature)
         )
         {
@@ -164,7 +165,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) =>
         topic.Kind switch
         {
-            BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config => true,
+            BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config or BulletinKind.Problems => true,
             BulletinKind.Birth => FleetJson.Read(json, FleetJson.Default.ControllerBirth) is not null,
             _ => false,
         };

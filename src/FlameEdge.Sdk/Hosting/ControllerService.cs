@@ -121,11 +121,11 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             tasks.StartAndRestart(s_renewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
         }
 
-        await using var losses = new TaskGroup(FailureLog.Of(log, "The watch for lost agents"));
+        await using var reports = new TaskGroup(FailureLog.Of(log, "The watch for problems"));
         if (webhooks.Length > 0)
         {
-            var watch = new LostAgentWatch(controller, notifier, () => session.IsConnected, time);
-            losses.StartAndRestart(LostAgentWatch.Pause, time, watch.RunAsync);
+            var watch = new ProblemWatch(controller, notifier, () => session.IsConnected, time);
+            reports.StartAndRestart(ProblemWatch.Pause, time, watch.RunAsync);
         }
 
         try

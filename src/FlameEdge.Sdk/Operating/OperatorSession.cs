@@ -76,6 +76,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <summary>The agents that the controller reported as drained in its last listing.</summary>
     public IReadOnlySet<string> Drained { get; private set; } = new HashSet<string>(StringComparer.Ordinal);
 
+    /// <summary>True if the controller has sent a listing during the last read, which shows that it works.</summary>
+    public bool HasListing { get; private set; }
+
     /// <summary>Reads the retained messages of these topics.</summary>
     public async Task<IReadOnlyDictionary<BulletinTopic, Bulletin>> ReadAsync(
         IReadOnlyList<BulletinTopic> topics,
@@ -99,6 +102,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             // No more retained messages have arrived.
         }
 
+        HasListing = watch.HasListing;
         Lost = watch.Lost;
         Drained = watch.Drained;
         return found;

@@ -37,6 +37,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     /// <summary>The agents that the controller has reported as drained so far.</summary>
     public HashSet<string> Drained { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>True once the controller has sent a listing.</summary>
+    public bool HasListing { get; private set; }
+
     /// <summary>Streams messages until cancelled. A retained message is passed on only if it has changed.</summary>
     /// <param name="onActivity">
     /// Called when the broker has answered, then for the first message of each retained topic and for each answer of the controller.
@@ -114,6 +117,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
 
     private void TakeListing(FleetListing listing, List<BulletinTopic> open)
     {
+        HasListing = true;
         Lost.UnionWith(listing.Lost ?? []);
         Drained.UnionWith(listing.Drained ?? []);
         foreach (var topic in open)

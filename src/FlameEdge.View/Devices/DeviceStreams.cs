@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>Streams devices to open pages: first all devices, then those that have changed.</summary>
-internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, StatusBeat beat, EventStreams streams)
+/// <summary>Streams devices to open pages: first all devices, then those that have changed. It also sends the fleet's problems.</summary>
+internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, ProblemBoard problems, StatusBeat beat, EventStreams streams)
 {
     /// <summary>Serves one page until it is closed.</summary>
     public Task SendAsync(HttpContext context) => streams.ServeAsync(context, SendAsync);
@@ -14,10 +14,17 @@ internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, Statu
         var copy = new PageCopy<LiveDevice>();
         var version = 0L; // Version 0 is the empty board, so nothing is sent before the first devices arrive.
         var classVersion = 0L;
+        var sentProblems = ProblemNote.None;
         await beat.RunAsync(page, SendChangesAsync, cancellationToken);
 
         async Task SendChangesAsync(CancellationToken token)
         {
+            if (problems.Note is var note && note != sentProblems)
+            {
+                sentProblems = note;
+                await page.SendAsync("problems", note, ViewJson.Default.ProblemNote, token);
+            }
+
             if (classes.Version is var newestClasses && newestClasses != classVersion)
             {
                 classVersion = newestClasses;

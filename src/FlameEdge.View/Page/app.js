@@ -15,6 +15,7 @@ import { JobView } from "./jobs/view.js";
 import { JournalView } from "./journal/view.js";
 import { OverviewView } from "./overview/view.js";
 import { Person } from "./people/person.js";
+import { Problems } from "./problems/problems.js";
 
 // Texts such as "23 h left" depend on the time.
 const renewEvery = 20_000;
@@ -23,6 +24,7 @@ const part = id => document.getElementById(id);
 const fleet = new Fleet();
 const news = new News(part("news"));
 const person = new Person(part("person"));
+const problems = new Problems(part("problems"));
 const connection = new Connection(part("connection"), part("trouble"), part("certificates"));
 
 // Each view has `element`, `open(parts)` for the URL's parameters, `close()`, and `changed()` for changed devices.
@@ -90,7 +92,10 @@ setInterval(() => {
 }, renewEvery);
 
 new Stream("api/devices", {
-  open: () => fleet.restart(),
+  open: () => {
+    fleet.restart();
+    problems.clear();
+  },
   devices: rows => {
     const wasEmpty = fleet.size === 0;
     news.add(fleet.take(rows));
@@ -105,6 +110,7 @@ new Stream("api/devices", {
     fleet.takeClasses(lists);
     current.changed();
   },
+  problems: note => problems.show(note),
   status: status => {
     person.show(status);
     connection.status(status);

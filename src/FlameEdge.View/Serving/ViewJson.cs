@@ -11,6 +11,7 @@ namespace FlameEdge.View.Serving;
 )]
 [JsonSerializable(typeof(LoginOffer))]
 [JsonSerializable(typeof(LoginRequest))]
+[JsonSerializable(typeof(ProblemNote))]
 [JsonSerializable(typeof(Refusal))]
 [JsonSerializable(typeof(StatusNote))]
 internal sealed partial class ViewJson : JsonSerializerContext;

@@ -53,6 +53,10 @@ public partial class SignedFleetTests
             isRetained: true
         );
         await fleet.HearAsync("fleet/press-1/state", "which is not an operator");
+
+        // The policy requires a signature, so only a signed list of problems gives this line.
+        var health = await fleet.AskAsync("doctor");
+        Assert.Contains("ok   problems: the controller lists none", health.Output, StringComparison.Ordinal);
     }
 
     private static async Task RefusedAsync(RuledFleet fleet, string task, string why)

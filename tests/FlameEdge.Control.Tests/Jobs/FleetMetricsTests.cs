@@ -45,6 +45,22 @@ public sealed class FleetMetricsTests
     }
 
     [Fact]
+    public async Task A_controller_reports_each_problem()
+    {
+        await using var bench = new ControllerBench();
+        bench.Start();
+        using var probe = new MetricsProbe();
+
+        await bench.WishAsync(ScriptedFleet.Job("unplaced", fleet: """{"patience":"1s"}"""), "unplaced");
+
+        await bench.UntilAsync(() => Open().Count > 0, "the job is not reported");
+        Assert.Contains("flameedge.problem.kind=failed-job", Open()[0].Tags);
+        Assert.Contains(probe.Read("flameedge.problems", "flameedge.problem.kind", "failed-job"), static one => one.Value >= 1);
+
+        IReadOnlyList<MetricsProbe.Measured> Open() => probe.Read("flameedge.problem.open", "flameedge.job.name", "unplaced");
+    }
+
+    [Fact]
     public void Only_the_first_agents_have_series_and_all_of_them_count()
     {
         var fleet = new ScriptedFleet();

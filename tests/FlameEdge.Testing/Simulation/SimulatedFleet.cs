@@ -102,6 +102,12 @@ internal sealed class SimulatedFleet : IAsyncDisposable
 
     public JobSummary? Summary { get; private set; }
 
+    /// <summary>The list of problems that the broker retains; null for none.</summary>
+    public ProblemList? Problems =>
+        Broker.Retained.FirstOrDefault(static notice => notice.Topic == ProblemList.Topic) is { } list
+            ? FleetJson.Read(list.Json.Span, FleetJson.Default.ProblemList)
+            : null;
+
     /// <summary>Agents whose birth is retained.</summary>
     public IEnumerable<string> RetainedAgents =>
         Broker

@@ -3,6 +3,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Listening;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Diagnostics;
@@ -26,6 +27,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private readonly FleetMetrics _metrics;
     private readonly IChannelBackend _channels;
     private readonly StandbyService _standbys;
+    private readonly ProblemPoster _problems;
     private bool _mustClaimAgain;
     private IReadOnlyList<WebhookReport>? _postedWebhooks;
 
@@ -36,6 +38,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _content = new(parts, _work, channels);
         _channels = channels;
         _standbys = new(parts, channels);
+        _problems = new(parts);
         _listener = new(parts, _work);
         _retained = _listener.Retained;
         _metrics = new(parts.Options.MeasuredAgents, parts.Inbox.Wake);
@@ -52,6 +55,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await SettleAsync(cancellationToken);
         Core.CatchUpWithFleet(Inbox.Now);
         _work.StartVital(_parts.Outbox.RunAsync);
+        _work.Start("the list of problems", _problems.WatchAsync);
         _metrics.Begin();
         while (true)
         {
@@ -93,8 +97,22 @@ internal sealed class ControllerLoop : IAsyncDisposable
         var jobs = stored.Select(static entry => entry.Value).ToList();
         Core.Load(self, jobs, await PageReading.ReadAsync(jobs, state.BlobsOf(ContentEndpoint.Controller), cancellationToken));
         _standbys.Copies.Note(stored.Select(static job => new StateChange(ControllerCore.Jobs, job.Key, job.Value)));
+        await LoadProblemsAsync(cancellationToken);
         _standbys.Begin();
         _parts.Loaded.TrySetResult();
+    }
+
+    private async Task LoadProblemsAsync(CancellationToken cancellationToken)
+    {
+        var stored = await _parts.State.ReadAsync(ControllerCore.Self, ProblemRecord.Key, cancellationToken);
+        if (!_parts.Problems.Load(stored))
+        {
+            _parts.Log.LogWarning("the stored list of problems cannot be read, so the problems that still exist begin again");
+        }
+        else if (stored is not null)
+        {
+            _standbys.Copies.Note([new(ControllerCore.Self, ProblemRecord.Key, stored)]);
+        }
     }
 
     // Claims the next epoch, then waits so that other controllers can object.
@@ -148,7 +166,9 @@ internal sealed class ControllerLoop : IAsyncDisposable
         }
 
         var effects = Core.Review(Inbox.Now);
-        _metrics.Count(Core, Inbox.Now, effects);
+        _parts.Problems.Review(Inbox.Now, effects);
+        _problems.Follow(Inbox.Now, effects);
+        _metrics.Count(Core, _parts.Problems.Open, Inbox.Now, effects);
         RequireInCharge();
         if (!ReferenceEquals(_postedWebhooks, Core.Webhooks))
         {

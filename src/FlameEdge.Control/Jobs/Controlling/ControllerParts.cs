@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -19,6 +20,9 @@ internal sealed record ControllerParts(
 )
 {
     public ControllerOutbox Outbox { get; } = new(Bulletin);
+
+    /// <summary>The fleet's problems.</summary>
+    public ProblemBook Problems { get; init; } = new(Core);
 
     public ControllerLog Log { get; } = new(Logger);
 

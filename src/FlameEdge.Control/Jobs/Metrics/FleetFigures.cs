@@ -1,3 +1,4 @@
+using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
@@ -28,6 +29,13 @@ internal sealed record FleetFigures(
     private static readonly string[] s_deviceConditions = ["normal", "alarm", "silent", "paused"];
     private static readonly string[] s_agentConditions = ["up", "lost"];
     private static readonly JobPhase[] s_phases = Enum.GetValues<JobPhase>();
+
+    /// <summary>The fleet's problems, the oldest first.</summary>
+    public IReadOnlyList<FleetProblem> Problems { get; init; } = [];
+
+    /// <summary>Number of problems by kind.</summary>
+    public Dictionary<string, int> ProblemCounts =>
+        Sum([.. ProblemKinds.Listed], Problems.CountBy(static problem => problem.Kind, StringComparer.Ordinal));
 
     /// <summary>Counts a controller's fleet.</summary>
     /// <param name="measured">Names of the agents that have series of their own; new ones are added while there is room.</param>
@@ -86,7 +94,7 @@ internal sealed record FleetFigures(
 internal sealed record JobFigures(string Job, int Round, double? Accuracy);
 
 /// <summary>The figures of an agent. Those that it has not published are null.</summary>
-internal sealed record SeenFigures(string Agent, bool IsUp, Fleet.AgentMetrics? Last, long? Bytes)
+internal sealed record SeenFigures(string Agent, bool IsUp, AgentMetrics? Last, long? Bytes)
 {
     /// <summary>The number of alarms of the agent's devices; null if it watches none.</summary>
     public int? Alarms => Last?.Devices is null ? null : Last.Alarms?.Values.Sum() ?? 0;

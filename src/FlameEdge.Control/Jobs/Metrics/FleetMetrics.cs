@@ -3,6 +3,7 @@ using System.Diagnostics.Metrics;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;
@@ -15,6 +16,7 @@ namespace FlameEdge.Control.Jobs.Metrics;
 /// <param name="wake">Makes the controller review its fleet even if nothing has happened.</param>
 internal sealed class FleetMetrics(int most, Action wake)
 {
+    private const string ProblemKind = "flameedge.problem.kind";
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
     private static ImmutableList<FleetMetrics> s_controllers = [];
     private static readonly Instrument[] s_instruments = Create();
@@ -55,7 +57,7 @@ internal sealed class FleetMetrics(int most, Action wake)
     }
 
     /// <summary>Updates the fleet's figures from the controller's state.</summary>
-    public void Count(ControllerCore core, Moment now, Effects effects)
+    public void Count(ControllerCore core, IReadOnlyList<FleetProblem> problems, Moment now, Effects effects)
     {
         if (!IsWanted)
         {
@@ -68,7 +70,7 @@ internal sealed class FleetMetrics(int most, Action wake)
         }
         else
         {
-            _figures = FleetFigures.Of(core, now, _measured, most);
+            _figures = FleetFigures.Of(core, now, _measured, most) with { Problems = problems };
             _countedAt = now.Own;
         }
     }
@@ -109,6 +111,37 @@ internal sealed class FleetMetrics(int most, Action wake)
             ).Instruments,
         ];
 
+    private static Instrument[] CreateProblems(Meter meter) =>
+        [
+            meter.CreateObservableUpDownCounter(
+                "flameedge.problems",
+                static () =>
+                    Each(static fleet => fleet.ProblemCounts)
+                        .GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal)
+                        .Select(static kind => new Measurement<int>(kind.Sum(), new KeyValuePair<string, object?>(ProblemKind, kind.Key))),
+                "{problem}",
+                "Problems of the fleet, by kind."
+            ),
+            meter.CreateObservableGauge(
+                "flameedge.problem.open",
+                static () => Each(static fleet => ProblemChoice.Of(fleet.Problems)).Select(Measure),
+                "{problem}",
+                "1 for each problem of the published list."
+            ),
+        ];
+
+    private static Measurement<int> Measure(FleetProblem problem)
+    {
+        KeyValuePair<string, object?>[] tags =
+        [
+            new(ProblemKind, problem.Kind),
+            new(FlameEdgeMeter.Job, problem.Job),
+            new(FlameEdgeMeter.Agent, problem.Agent),
+            new(FlameEdgeMeter.Dataset, problem.Dataset),
+        ];
+        return new(1, Array.FindAll(tags, static tag => tag.Value is not null));
+    }
+
     private static Instrument[] Create()
     {
         LiveMetrics.Devices.Add(static () => Each(static fleet => fleet.Devices));
@@ -116,6 +149,7 @@ internal sealed class FleetMetrics(int most, Action wake)
         return
         [
             .. CreateCounts(),
+            .. CreateProblems(meter),
             meter.CreateObservableGauge(
                 "flameedge.job.round",
                 static () => OfJobs<int>(static job => job.Round),

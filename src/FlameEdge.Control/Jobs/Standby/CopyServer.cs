@@ -3,6 +3,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -111,7 +112,10 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
                 .Where(static entry => entry.Key.Collection == ControllerCore.Jobs)
                 .ToDictionary(static entry => entry.Key.Key, entry => Add(entry.Value), StringComparer.Ordinal),
             [.. (await _blobs.ListAsync(cancellationToken)).Where(used.Contains)]
-        );
+        )
+        {
+            Problems = _stored.TryGetValue((ControllerCore.Self, ProblemRecord.Key), out var problems) ? Add(problems) : null,
+        };
         return new(Add(FleetJson.Write(list, ControllerJson.Default.StateList)), list, documents);
     }
 

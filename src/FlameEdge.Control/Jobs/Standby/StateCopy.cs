@@ -2,6 +2,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Problems;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 
@@ -13,6 +14,7 @@ internal sealed class StateCopy(IStateStore state)
     private readonly IBlobStore _blobs = state.BlobsOf(ContentEndpoint.Controller);
     private Dictionary<string, string> _jobs = [];
     private string? _self;
+    private string? _problems;
     private string? _origin;
     private long _number;
     private long _epoch;
@@ -27,6 +29,8 @@ internal sealed class StateCopy(IStateStore state)
         var memory = FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory);
         _epoch = memory?.Epoch ?? 0;
         _origin = memory?.Origin;
+        var problems = await state.ReadAsync(ControllerCore.Self, ProblemRecord.Key, cancellationToken);
+        _problems = problems is null ? null : ContentExchange.HashOf(problems);
         _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).ToDictionary(
             static job => job.Key,
             static job => ContentExchange.HashOf(job.Value),
@@ -59,6 +63,15 @@ internal sealed class StateCopy(IStateStore state)
             changes.Add(new(ControllerCore.Self, ControllerCore.Self, await fetch(list.Self), IsManifest: true));
         }
 
+        if (list.Problems != _problems)
+        {
+            changes.Add(
+                list.Problems is { } problems
+                    ? new(ControllerCore.Self, ProblemRecord.Key, await fetch(problems))
+                    : new(ControllerCore.Self, ProblemRecord.Key, null)
+            );
+        }
+
         if (changes.Count > 0)
         {
             await state.CommitAsync(changes, cancellationToken);
@@ -66,6 +79,7 @@ internal sealed class StateCopy(IStateStore state)
 
         _jobs = new(list.Jobs);
         _self = list.Self;
+        _problems = list.Problems;
         _origin = list.Origin;
         _number = list.Number;
         Interlocked.Exchange(ref _epoch, list.Epoch);

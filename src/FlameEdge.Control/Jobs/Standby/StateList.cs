@@ -21,11 +21,14 @@ internal sealed record StateList(
 {
     private const int HashDigits = 64;
 
+    /// <summary>The stored problems; null if there are none. Controllers up to 0.4.0 neither list nor copy them.</summary>
+    public string? Problems { get; init; }
+
     /// <summary>Reads a list. Returns null if the JSON is not a valid list.</summary>
     public static StateList? Read(byte[] json) =>
         Fleet.FleetJson.ReadStored(json, ControllerJson.Default.StateList) is { Jobs: not null, Content: not null } list
         && list.Jobs.Keys.All(SafeName.IsSafe)
-        && list.Content.Concat(list.Jobs.Values).Append(list.Self).All(IsHash)
+        && list.Content.Concat(list.Jobs.Values).Append(list.Self).Append(list.Problems ?? list.Self).All(IsHash)
             ? list
             : null;
 

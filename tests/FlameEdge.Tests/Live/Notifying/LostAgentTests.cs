@@ -140,7 +140,7 @@ public sealed class LostAgentTests : IAsyncDisposable
     private async Task<int> PassAsync(double minutes)
     {
         _bench.Time.Advance(TimeSpan.FromSeconds(Math.Round(minutes * 60)));
-        await new LostAgentWatch(Controller, _bench.Notifier, () => _isConnected, _bench.Time).CheckAsync(Token);
+        await new ProblemWatch(Controller, _bench.Notifier, () => _isConnected, _bench.Time).CheckAsync(Token);
         return _bench.Notifier.Statuses()[0].Waiting;
     }
 }

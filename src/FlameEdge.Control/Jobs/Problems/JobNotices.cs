@@ -1,0 +1,39 @@
+using System.Globalization;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Repeating;
+
+namespace FlameEdge.Control.Jobs.Problems;
+
+/// <summary>Finds the events of jobs that the webhook reports. The next run of a job removes their traces.</summary>
+internal static class JobNotices
+{
+    private const string LabelsWarning = "the labels have changed";
+
+    public static IEnumerable<JobNotice> Find(ControllerCore core)
+    {
+        foreach (var record in core.Lives.Values.Select(static life => life.Record))
+        {
+            // A version that a later run has replaced during its trial is refused too, but is not the newest.
+            foreach (var result in record.Results)
+            {
+                if (result is { Versions: [{ State: VersionState.Refused } version, ..], Refusal: { } why })
+                {
+                    var run = string.Create(CultureInfo.InvariantCulture, $"{version.Serial} {version.Time?.ToUnixTimeSeconds()}");
+                    var text = $"{version.NameIn(record.Job)} has not passed its trial: {why}";
+                    yield return new(JobNotice.RefusedVersion, record.Job, result.Group, run, text);
+                }
+            }
+
+            if (record.Outcome is null)
+            {
+                continue;
+            }
+
+            var doubts = RunNotes.Doubts(record, isCompleted: record.Outcome == JobPhase.Completed);
+            if (doubts.FirstOrDefault(static doubt => doubt.Contains(LabelsWarning, StringComparison.Ordinal)) is { } warning)
+            {
+                yield return new(JobNotice.ChangedLabels, record.Job, null, record.Generation, warning);
+            }
+        }
+    }
+}
