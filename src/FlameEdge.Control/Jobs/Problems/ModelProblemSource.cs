@@ -10,7 +10,7 @@ internal static class ModelProblemSource
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(30);
 
     /// <summary>The problems of models, without those of agents that are away on purpose.</summary>
-    public static IEnumerable<FleetProblem> Find(ControllerCore core) => core.Lives.Count < 0 ? [] : [];
+    public static IEnumerable<FleetProblem> Find(ControllerCore core) => [];
 
     /// <summary>True if a problem that is not found now may still exist, because its agent's report is not certain yet.</summary>
     /// <param name="start">When this controller took charge, on its monotonic clock.</param>

@@ -44,7 +44,7 @@ internal sealed class ProblemPoster(ControllerParts parts)
             if (_pace.Count == 2)
             {
                 effects.Warnings.Add(
-                    "the broker does not show the controller's list of problems. Write the access rights again with `flame-edge topology acl`"
+                    "the broker does not show the list of problems. Write the access rights again with `flame-edge topology acl`"
                 );
             }
 

@@ -140,6 +140,8 @@ public sealed class LostAgentTests : IAsyncDisposable
     private async Task<int> PassAsync(double minutes)
     {
         _bench.Time.Advance(TimeSpan.FromSeconds(Math.Round(minutes * 60)));
+        var reviews = await Controller.AskAsync(static (core, _) => core.Reviews, Token);
+        await Eventually.HoldsAsync(() => Controller.AskAsync((core, _) => core.Reviews > reviews, Token));
         await new ProblemWatch(Controller, _bench.Notifier, () => _isConnected, _bench.Time).CheckAsync(Token);
         return _bench.Notifier.Statuses()[0].Waiting;
     }
