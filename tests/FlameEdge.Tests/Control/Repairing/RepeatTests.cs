@@ -96,12 +96,13 @@ public sealed class RepeatTests : IAsyncLifetime
         First.Line?.IsBridgeCut = true;
         _fleet.Pass(5 * s_minute);
         Assert.Equal(AliveNote.Lost, _fleet.SignOf(First)?.State);
-        Assert.Single(sent);
+        Assert.Equal([BulletinKind.Alive, BulletinKind.Problems], sent.Select(static notice => notice.Topic.Kind));
+        Assert.Equal([First.Name], _fleet.Problems?.Problems.Select(static problem => problem.Agent));
 
         First.Line?.IsBridgeCut = false;
         _fleet.Pass(s_minute);
 
-        Assert.Equal(before, _fleet.SignOf(First));
+        Assert.Equal((before, 0), (_fleet.SignOf(First), _fleet.Problems?.Count));
     }
 
     [Fact]
