@@ -91,6 +91,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         );
         Assert.Equal(ExitCode.BadJob, other.Code);
         Assert.Contains("memory: needs", other.Output, StringComparison.Ordinal);
+        Assert.Equal(0, (await fleet.AskAsync("job", "stop", "poor")).Code);
 
         // A short job may end before its watch has subscribed to the events.
         var file = fleet.JobFile("unending", rounds: 1_000_000);
@@ -373,6 +374,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     [Fact]
     public async Task The_doctor_finds_everything_well_and_says_what_is_not()
     {
+        await fleet.AskUntilAsync("the controller lists none", "doctor", "--state", fleet.PathOf("doctor"));
         var well = fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"));
         var alone = await fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"), "--controller", "nobody");
         Assert.Equal(ExitCode.TimedOut, alone.Code);
