@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -39,9 +40,9 @@ internal static class Farewell
         {
             onFailure(error.Message);
         }
-        catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            onFailure(error.Message);
+            onFailure(string.Create(CultureInfo.InvariantCulture, $"no confirmation came within {limit.TotalSeconds:0} s"));
         }
     }
 }
