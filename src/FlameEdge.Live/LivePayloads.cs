@@ -278,6 +278,9 @@ public sealed record LiveModel
     /// <summary>A newer model that is on trial.</summary>
     public LiveTrial? Trial { get; init; }
 
+    /// <summary>The monitor's last votes on a job's models, the newest first. Missing from agents up to 0.4.0.</summary>
+    public IReadOnlyList<LiveVerdict>? Verdicts { get; init; }
+
     /// <summary>Classes that the model knows.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
 
@@ -324,7 +327,11 @@ public sealed record LiveModel
 /// <summary>A newer model on trial. It takes over if it is no worse.</summary>
 /// <param name="Model">Name and version of the model.</param>
 /// <param name="Until">End of the trial.</param>
-public sealed record LiveTrial(string Model, DateTimeOffset Until);
+public sealed record LiveTrial(string Model, DateTimeOffset Until)
+{
+    /// <summary>Why the trial goes on after its end.</summary>
+    public string? Waiting { get; init; }
+}
 
 /// <summary>The accuracy of a model that learns from live data.</summary>
 /// <param name="Right">Share of the labelled windows that it classified correctly when they arrived, from 0 to 1.</param>

@@ -28,6 +28,12 @@ public sealed record AgentTask
     public IReadOnlyDictionary<string, string>? Models { get; init; }
 
     /// <summary>
+    /// For each model in <see cref="Models"/> that is on trial, SHA-256 of the job's current version. A monitor without a model takes that
+    /// one first. Missing from controllers up to 0.4.0.
+    /// </summary>
+    public IReadOnlyDictionary<string, string>? CurrentModels { get; init; }
+
+    /// <summary>
     /// Folders that the agent deletes, each as <c>JOB.GENERATION</c>. Other jobs that are not listed keep their state.
     /// </summary>
     public IReadOnlyList<string>? Remove { get; init; }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
@@ -20,6 +21,7 @@ public sealed class JobModels(IStateStore state)
     private readonly IBlobStore _blobs = state.BlobsOf(new WorkerId("live_0"));
     private volatile IReadOnlyList<string> _uses = [];
     private volatile IReadOnlyDictionary<string, string> _offered = new Dictionary<string, string>(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _lacked = new(StringComparer.Ordinal);
 
     /// <summary>The models that monitors want, such as <c>machines</c> or <c>machines@3fa1c0de</c>.</summary>
     public IReadOnlyList<string> Uses => _uses;
@@ -31,7 +33,12 @@ public sealed class JobModels(IStateStore state)
     /// <exception cref="StateException">The disk cannot be read.</exception>
     public async Task<IReadOnlyList<(string Model, string Hash)>> MissingAsync(CancellationToken cancellationToken)
     {
-        var wanted = _offered.Where(model => _uses.Contains(model.Key)).Select(static model => (model.Key, model.Value)).ToList();
+        var lacked = CurrentOfTrials?.Where(model => _lacked.ContainsKey(model.Key)) ?? [];
+        var wanted = lacked
+            .Concat(_offered)
+            .Where(model => _uses.Contains(model.Key))
+            .Select(static model => (model.Key, model.Value))
+            .ToList();
         return wanted.Count == 0 ? [] : [.. wanted.ExceptBy(await _blobs.ListAsync(cancellationToken), static model => model.Value)];
     }
 
@@ -45,6 +52,12 @@ public sealed class JobModels(IStateStore state)
 
     /// <summary>Why the controller offers no model, by the model's name.</summary>
     internal IReadOnlyDictionary<string, string>? Refusals { get; set; }
+
+    /// <summary>For each offered model that is on trial in the fleet, the SHA-256 of the job's current version.</summary>
+    internal IReadOnlyDictionary<string, string>? CurrentOfTrials { get; set; }
+
+    /// <summary>Has the current version of a model on trial fetched too, because a monitor has no model yet.</summary>
+    internal void WantCurrent(string model) => _lacked[model] = true;
 
     /// <summary>True if a monitor of this model must not use the file.</summary>
     /// <remarks>One list serves all jobs. So a file that is still offered may have been taken back only from another job.</remarks>
@@ -88,6 +101,7 @@ public sealed class JobModels(IStateStore state)
         var needed = (await state.ListAsync(Collection, cancellationToken))
             .SelectMany(entry => Read(entry.Value)?.Needed ?? [])
             .Concat(_offered.Values)
+            .Concat(CurrentOfTrials?.Values ?? [])
             .ToHashSet(StringComparer.Ordinal);
         foreach (var hash in await _blobs.ListAsync(cancellationToken))
         {

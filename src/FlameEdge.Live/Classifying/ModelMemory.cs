@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Classifying;
 
@@ -6,6 +7,10 @@ namespace FlameEdge.Live.Classifying;
 internal sealed record ModelMemory
 {
     private const int MaxLeft = 16;
+
+    // The verdicts share a retained message with the model's description.
+    private const int MaxVerdicts = 3;
+    private const int LongestReason = 200;
 
     /// <summary>The model as the configuration names it.</summary>
     public required string Model { get; init; }
@@ -21,6 +26,13 @@ internal sealed record ModelMemory
 
     /// <summary>The models that have failed their trial, and get no other.</summary>
     public IReadOnlyList<string> Left
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
+
+    /// <summary>How the last trials have ended, the newest first.</summary>
+    public IReadOnlyList<StoredVerdict> Verdicts
     {
         get;
         init => field = value ?? [];
@@ -48,10 +60,25 @@ internal sealed record ModelMemory
             Previous = hashes.Contains(Previous) ? null : Previous,
             Trial = hashes.Contains(Trial?.Hash) ? null : Trial,
             Left = [.. Left.Where(left => !hashes.Contains(left))],
+            Verdicts = [.. Verdicts.Where(verdict => !hashes.Contains(verdict.Hash))],
         };
 
     /// <summary>Returns the record after the model on trial is rejected.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };
+
+    /// <summary>Returns the record with a new verdict.</summary>
+    public ModelMemory With(StoredVerdict verdict) =>
+        this with
+        {
+            Verdicts =
+            [
+                verdict with
+                {
+                    Why = RetainedForm.Cut(verdict.Why, LongestReason),
+                },
+                .. Verdicts.Where(known => known.Hash != verdict.Hash).Take(MaxVerdicts - 1),
+            ],
+        };
 
     private IReadOnlyList<string> LeftWith(string? hash) => hash is null ? Left : [hash, .. Left.Take(MaxLeft - 1)];
 }

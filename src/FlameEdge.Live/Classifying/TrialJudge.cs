@@ -9,6 +9,9 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
     // A fault with a smaller share of an alarm's windows was not its cause.
     private const double ShareOfAlarm = 1.0 / 3;
 
+    /// <summary>The number of windows that <see cref="Fault"/> has compared.</summary>
+    public int Compared { get; private set; }
+
     /// <summary>Returns why the new model may not replace the current one; null if it may.</summary>
     /// <param name="heldAside">Windows that people have labelled, and that no model has learned from.</param>
     /// <param name="learned">The other windows that people have labelled.</param>
@@ -21,8 +24,10 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         }
 
         var judged = AnswersTo(heldAside);
+        List<Answer> labelled = [.. judged, .. AnswersTo(learned)];
+        Compared = labelled.Count(static answer => answer.Old is not null);
         return FaultOnHeldAside(judged)
-            ?? FaultOnLabelled([.. judged, .. AnswersTo(learned)])
+            ?? FaultOnLabelled(labelled)
             ?? FaultOnRecent(windows, [.. judged.Select(static answer => answer.Class)]);
     }
 
@@ -75,12 +80,13 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
     {
         var shown = (
             from window in windows
-            let old = Named(current, window.Input)
+            let old = window.Classes?.Old ?? Named(current, window.Input)
             where old is not null
-            select (Window: window, Old: old, New: Named(tried, window.Input))
+            select (Window: window, Old: old, New: window.Classes is { } seen ? seen.New : Named(tried, window.Input))
         ).ToList();
         if (shown.Count(static answer => answer.New is null) is > 0 and var silent)
         {
+            Compared += shown.Count;
             return $"it has no answer for {silent} of the last {shown.Count} windows";
         }
 
@@ -96,6 +102,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         foreach (var one in usual.Concat(alarmed).GroupBy(static answer => answer.Old, StringComparer.Ordinal))
         {
             var same = one.Count(static answer => answer.New == answer.Old);
+            Compared += one.Count();
             if (!judged.Contains(one.Key) && IsTooFew(same, one.Count()))
             {
                 var advice = faults.Contains(one.Key) ? ", which had an alarm. If that was a false alarm, answer 'usual' for its time" : "";

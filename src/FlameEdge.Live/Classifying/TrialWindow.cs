@@ -13,6 +13,9 @@ internal sealed record TrialWindow(float[] Input)
     /// <summary>The alarm for a class that the window had; null for none, or if people have corrected or labelled that time.</summary>
     public (string Level, DateTimeOffset Since)? Alarm { get; init; }
 
+    /// <summary>The classes of a picture or clip that both models have seen already; null for a stored window.</summary>
+    public (string Old, string? New)? Classes { get; init; }
+
     /// <summary>Joins a device's windows with what the monitor and people made of them.</summary>
     /// <param name="rows">The windows, oldest first.</param>
     /// <param name="states">The device's states of that time, oldest first.</param>

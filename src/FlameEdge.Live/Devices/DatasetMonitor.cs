@@ -326,6 +326,7 @@ internal sealed class DatasetMonitor : IWindowObserver
 
         // A network may take long, and the alarms of all datasets wait while a turn waits for the lock.
         var (named, why) = _model.ClassOf(media, LevelOf(device));
+        var isUsual = false;
         lock (_gate)
         {
             var utc = _time.GetUtcNow();
@@ -336,6 +337,7 @@ internal sealed class DatasetMonitor : IWindowObserver
 
             if (sender.Take(media.Summary, named, _model, Now, utc) is { } row)
             {
+                isUsual = !row.IsUnusual;
                 foreach (var values in media.Rows)
                 {
                     Recent.Add(sender.Level, row with { Values = values }, Now);
@@ -351,6 +353,10 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
 
         Hurry();
+        if (named is { Class: var old })
+        {
+            Model.Trial?.Take(media, old, isUsual);
+        }
     }
 
     /// <summary>Announces all devices again, because a receiver may have lost the announcements.</summary>

@@ -9,6 +9,8 @@ namespace FlameEdge.Live.Devices;
 /// <param name="clock">The monitor's clock.</param>
 internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devices, DevicePosts posts, Func<TimeSpan> clock)
 {
+    private MediaTrial? _trial;
+
     /// <summary>True if the model is new, or rows may have been held out since it was scored.</summary>
     public bool IsUnjudged
     {
@@ -20,6 +22,12 @@ internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devi
             }
         }
     }
+
+    /// <summary>The trial of a model of pictures or clips; null for none.</summary>
+    public MediaTrial? Trial => Volatile.Read(ref _trial);
+
+    /// <summary>Shows pictures or clips to this trial from now on; null for none. The previous trial is disposed.</summary>
+    public void Try(MediaTrial? trial) => Interlocked.Exchange(ref _trial, trial)?.Dispose();
 
     /// <summary>Classifies windows with this model from now on; null for none. The previous model is disposed.</summary>
     public void Use(IWindowClassifier? classifier)

@@ -20,6 +20,9 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
     /// <summary>The age of the oldest window that affects the prediction of either model.</summary>
     public TimeSpan Reach { get; } = new[] { WindowComparison.ReachOf(current), WindowComparison.ReachOf(tried) }.Max();
 
+    /// <summary>The number of windows for which both models have an error.</summary>
+    public int Windows => _errors.Max(static error => error.Count);
+
     /// <summary>
     /// Adds the errors of both models on a device's windows. Unusual windows do not count, because no model should predict them.
     /// </summary>

@@ -16,14 +16,13 @@ internal sealed class MonitorModel
 {
     // This many windows estimate the mean and deviation well enough.
     private const int LeastForScale = 60;
-    private const int MaxWindows = 20_000;
     private const int MaxNamed = 10;
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(10);
     private readonly DatasetMonitor _monitor;
-    private readonly IWindowHistory _history;
-    private readonly AnswerRows _labelled;
+    private readonly ModelComparison _comparison;
     private readonly MonitorHost _host;
     private readonly IModelWatch? _watch;
+    private readonly JobModelWatch? _jobWatch;
     private long? _checkedAt;
     private int _classVersion;
     private int _modelsUsed;
@@ -36,8 +35,7 @@ internal sealed class MonitorModel
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, AnswerRows labelled, MonitorHost host)
     {
         _monitor = monitor;
-        _history = history;
-        _labelled = labelled;
+        _comparison = new(monitor, history, labelled, host);
         _host = host;
         var terms = monitor.Terms;
         _described = new()
@@ -48,17 +46,15 @@ internal sealed class MonitorModel
             Window = terms.Window,
             Features = terms.Features,
         };
-        _watch = terms.Model switch
+        if (terms.Model is { } named && LearnedModelName.Read(named) is { } job && host.Models is { } models)
         {
-            null => null,
-            var name when LearnedModelName.Read(name) is { } job && host.Models is { } models => new LearnerWatch(
-                job.Job,
-                () => host.LearnerOf(terms.Dataset),
-                new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time),
-                host.Time
-            ),
-            var file => new ModelFileWatch(host.DataFolder, file, content => Open(content, file)),
-        };
+            _jobWatch = new(terms.Dataset, job, models, Open, _comparison.JudgeAsync, host.Time);
+            _watch = new LearnerWatch(job.Job, () => host.LearnerOf(terms.Dataset), _jobWatch, host.Time);
+        }
+        else if (terms.Model is { } file)
+        {
+            _watch = new ModelFileWatch(host.DataFolder, file, content => Open(content, file));
+        }
 
         IWindowClassifier Open(byte[] content, string name) =>
             RenamingClassifier.Of(
@@ -110,6 +106,7 @@ internal sealed class MonitorModel
         try
         {
             await (_watch is null ? Task.CompletedTask : TakeAsync(_watch, cancellationToken));
+            await FollowMediaTrialAsync(cancellationToken);
         }
         catch (ModelMismatchException exception)
         {
@@ -128,6 +125,16 @@ internal sealed class MonitorModel
         }
     }
 
+    private async Task FollowMediaTrialAsync(CancellationToken cancellationToken)
+    {
+        if (_monitor.Terms.IsMedia && _jobWatch is { Tried: var hash } watch && hash != _monitor.Model.Trial?.Hash)
+        {
+            _monitor.Model.Try(
+                hash is not null && await watch.OpenTriedAsync(cancellationToken) is { } tried ? new(hash, tried, _host.Time) : null
+            );
+        }
+    }
+
     private async Task TakeAsync(IModelWatch from, CancellationToken cancellationToken)
     {
         if (await from.PollAsync(cancellationToken) is not { } opened)
@@ -137,7 +144,7 @@ internal sealed class MonitorModel
 
         if (opened.NeedsScale)
         {
-            var windows = await WindowsAsync(cancellationToken);
+            var windows = await _comparison.WindowsAsync(cancellationToken);
             if (windows.Count < LeastForScale)
             {
                 opened.Dispose();
@@ -187,98 +194,5 @@ internal sealed class MonitorModel
                     + "which its model knows; list them in the dataset's 'classes', after the class of good parts"
             );
         }
-    }
-
-    private async Task<string?> JudgeAsync(IWindowClassifier current, IWindowClassifier tried, CancellationToken cancellationToken)
-    {
-        var windows = await WindowsAsync(cancellationToken);
-        if (tried.NeedsScale && windows.Count == 0)
-        {
-            return "it needs 'mean' and 'deviation' of this machine, and there are no windows to take them from";
-        }
-
-        foreach (var model in new[] { current, tried }.Where(model => model.NeedsScale && windows.Count > 0))
-        {
-            model.ScaleBy(windows);
-        }
-
-        if (current is INumberModel used)
-        {
-            return tried is INumberModel next
-                ? await JudgeAsync(new NumberTrial(used, next), cancellationToken)
-                : "it predicts classes, but the current model predicts measured values";
-        }
-
-        var heldAside = await _labelled.HeldAsideAsync(cancellationToken);
-        var learned = await _labelled.LearnedAsync(cancellationToken);
-        var recent = await TrialWindowsAsync(cancellationToken);
-        var judge = new TrialJudge(current, tried, [.. _monitor.Terms.AlarmClasses]);
-        return await Task.Run(() => judge.Fault(heldAside, learned, recent), cancellationToken);
-    }
-
-    private async Task<IReadOnlyList<TrialWindow>> TrialWindowsAsync(CancellationToken cancellationToken)
-    {
-        var now = _host.Time.GetUtcNow();
-        var from = now - LiveHistory.Remembered;
-        var states = new StateHistory(_host.State, _monitor.Terms.Dataset);
-        var answers = (await _labelled.LoadAsync(cancellationToken)).Answers.ToLookup(static one => one.Device, StringComparer.Ordinal);
-        List<TrialWindow> windows = [];
-        foreach (var level in _monitor.Overview.Levels().TakeWhile(_ => windows.Count < MaxWindows))
-        {
-            var rows = await ReadAsync(level, from, now, cancellationToken);
-            windows.AddRange(TrialWindow.Of(level, rows, await states.ReadAsync(level, from, now, cancellationToken), [.. answers[level]]));
-        }
-
-        return windows;
-    }
-
-    private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
-    {
-        var now = _host.Time.GetUtcNow();
-        var count = 0;
-        foreach (var level in _monitor.Overview.Levels())
-        {
-            var rows = await ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
-            await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
-            count += rows.Count;
-            if (count >= MaxWindows)
-            {
-                break;
-            }
-        }
-
-        return trial.Fault();
-    }
-
-    // The history stores no raw samples.
-    private async Task<IReadOnlyList<HistoryRow>> ReadAsync(
-        string level,
-        DateTimeOffset from,
-        DateTimeOffset to,
-        CancellationToken cancellationToken
-    ) =>
-        _monitor.Terms.Raw is null
-            ? await _history.ReadAsync(level, from, to, cancellationToken)
-            : _monitor.Recent.With([], level, from, to);
-
-    // Reads the windows of one device after another, until there are enough.
-    private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
-    {
-        var now = _host.Time.GetUtcNow();
-        var windows = new List<float[]>();
-        foreach (var level in _monitor.Overview.Levels())
-        {
-            windows.AddRange(
-                (await ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row =>
-                    row.Samples ?? row.Values
-                )
-            );
-            if (windows.Count >= MaxWindows)
-            {
-                break;
-            }
-        }
-
-        return windows;
     }
 }

@@ -120,6 +120,7 @@ internal sealed class MonitorRun
     public async Task EndAsync(CancellationToken cancellationToken)
     {
         _monitor.Model.Use(null);
+        _monitor.Model.Try(null);
         var output = _monitor.TakeDue(isEnding: true);
         Record(output);
         await KeepAsync(output, cancellationToken);

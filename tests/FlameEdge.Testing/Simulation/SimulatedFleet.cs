@@ -46,6 +46,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>Why monitors refuse a model at the end of its trial; null if they accept it.</summary>
     public string? TrialFault { get; set; }
 
+    /// <summary>The windows on which monitors compare a model at the end of its trial.</summary>
+    public int TrialWindows { get; set; } = 100;
+
     public SimulatedReports Reports { get; } = new();
 
     /// <summary>Gets each summary that a controller publishes, and null when it clears it.</summary>

@@ -39,10 +39,11 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
             name,
             Models,
             static (file, _) => new OpenedFile(ContentExchange.HashOf(file)),
-            (_, _, _) => Task.FromResult(fleet.TrialFault),
+            (_, _, _) => Task.FromResult(new TrialOutcome(fleet.TrialFault, fleet.TrialWindows)),
             fleet.Clock
         );
         string? refused = null;
+        byte[] posted = [];
         while (true)
         {
             try
@@ -56,10 +57,11 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
                 refused = error.Message;
             }
 
-            if (watch.Describe(new() { Model = name.ToString(), Refused = refused }) is var report && report != Report)
+            Report = watch.Describe(new() { Model = name.ToString(), Refused = refused });
+            var json = JsonSerializer.SerializeToUtf8Bytes(Report, LiveJson.Default.LiveModel);
+            if (!json.AsSpan().SequenceEqual(posted))
             {
-                Report = report;
-                var json = JsonSerializer.SerializeToUtf8Bytes(report, LiveJson.Default.LiveModel);
+                posted = json;
                 await fleet.Reports.PostAsync(new(agent, Dataset, string.Empty, LiveKind.Model), json, cancellationToken);
             }
 

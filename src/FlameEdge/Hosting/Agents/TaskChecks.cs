@@ -19,7 +19,8 @@ internal static class TaskChecks
             return "its epoch, revision or controller is not valid";
         }
 
-        if (task.Models?.Any(static model => LearnedModelName.Read(model.Key) is null || !IsHash(model.Value)) == true)
+        var models = (task.Models?.AsEnumerable() ?? []).Concat(task.CurrentModels?.AsEnumerable() ?? []);
+        if (models.Any(static model => LearnedModelName.Read(model.Key) is null || !IsHash(model.Value)))
         {
             return "a model's name or hash is not valid";
         }

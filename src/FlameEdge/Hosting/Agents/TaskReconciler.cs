@@ -158,6 +158,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         Controller = new(task.Controller);
         core.Setup.Models?.Withdrawn = task.Withdrawn;
         core.Setup.Models?.Refusals = task.RefusedModels;
+        core.Setup.Models?.CurrentOfTrials = task.CurrentModels;
         core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
         var isRepeated = Revision == task.Revision;
         Revision = task.Revision;

@@ -261,6 +261,69 @@ public class JobModelTests
         Assert.Null(Told().Refused);
     }
 
+    [Fact]
+    public async Task A_monitor_without_a_model_begins_with_the_current_version_and_tries_the_offered_one()
+    {
+        _run.Models.Use(["machines"]);
+        PutOnTrial(s_first);
+        await OfferAsync(s_second);
+        await PlayAsync(s_minute);
+        Assert.Equal("machines", Told().Model);
+        Assert.Equal([("machines", ContentExchange.HashOf(s_first))], await _run.Models.MissingAsync(CancellationToken.None));
+
+        await _run.Models.KeepAsync(s_first, CancellationToken.None);
+        await PlayAsync(2 * s_minute);
+        Assert.Equal((NameOf(s_first), NameOf(s_second), 0), (Told().Model, Told().Trial?.Model, Told().Verdicts?.Count));
+    }
+
+    [Theory]
+    [InlineData(5.5f, true)]
+    [InlineData(30, false)]
+    [Trait("group", "all")]
+    public async Task A_trial_goes_on_until_there_are_windows_and_its_verdict_outlasts_a_restart(float limit, bool accepts)
+    {
+        var tried = LimitModel.File(limit, "healthy", "bearing");
+        await WaitWithoutWindowsAsync(tried);
+
+        await PlayAsync(TimeSpan.FromHours(2));
+        await _run.RestartAsync();
+        await OfferAsync(tried);
+        await PlayAsync(s_minute);
+
+        var verdict = Assert.Single(Told().Verdicts ?? []);
+        Assert.Equal((NameOf(tried), accepts, true), (verdict.Model, verdict.Accepts, verdict.Windows > 0));
+        Assert.Equal(accepts, Told().Refused?.Contains(NameOf(tried), StringComparison.Ordinal) != true);
+    }
+
+    [Fact]
+    [Trait("group", "all")]
+    public async Task A_monitor_without_windows_follows_the_decision_of_the_fleet_and_casts_no_vote()
+    {
+        await WaitWithoutWindowsAsync(s_second);
+
+        _run.Models.CurrentOfTrials = null;
+        await _run.PlayAsync(2 * s_minute, s_minute);
+
+        Assert.Equal((NameOf(s_second), 0), (Told().Model, Told().Verdicts?.Count));
+    }
+
+    private async Task WaitWithoutWindowsAsync(byte[] tried)
+    {
+        await OfferAsync(s_first);
+        await _run.PlayAsync(s_minute, s_minute);
+        PutOnTrial(s_first);
+        await OfferAsync(tried);
+        await _run.PlayAsync(TimeSpan.FromHours(25), s_minute);
+        Assert.Equal((NameOf(s_first), NameOf(tried)), (Told().Model, Told().Trial?.Model));
+        Assert.NotNull(Told().Trial?.Waiting);
+    }
+
+    private void PutOnTrial(byte[] current) =>
+        _run.Models.CurrentOfTrials = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["machines"] = ContentExchange.HashOf(current),
+        };
+
     private static void Withdraw(PlayedRun watched, params byte[][] files) =>
         watched.Models.Withdrawn = [.. files.Select(static file => ContentExchange.HashOf(file)[..8])];
 

@@ -1,0 +1,50 @@
+using FlameEdge.Live.Classifying;
+using FlameEdge.Telemetry.Media;
+using Microsoft.Extensions.Time.Testing;
+
+namespace FlameEdge.Tests.Live.Classifying;
+
+public sealed class MediaTrialTests
+{
+    [Theory]
+    [InlineData("good", null)]
+    [InlineData("scratch", "it gives another class to 3 of the last 3 windows of 'good'")]
+    [InlineData(null, "it has no answer for 3 of the last 3 windows")]
+    public void Networks_that_take_no_stored_rows_are_compared_on_one_picture_a_minute(string? answer, string? fault)
+    {
+        var time = new FakeTimeProvider();
+        using var current = new Network("good");
+        using var tried = new Network(answer);
+        using var trial = new MediaTrial("hash", tried, time);
+        for (var second = 0; second < 150; second++)
+        {
+            trial.Take(new Photo(), "good", isUsual: true);
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        var judge = new TrialJudge(current, tried, ["scratch"]);
+
+        Assert.Equal((fault, 3), (judge.Fault([], [], [.. trial.Windows, new([1]) { IsUsual = true }]), judge.Compared));
+    }
+
+    private sealed class Photo : MediaMessage
+    {
+        public override IReadOnlyList<float[]> Rows => [Summary];
+
+        public override float[] Summary => [1];
+    }
+
+    private sealed class Network(string? answer) : IWindowClassifier, IMediaClassifier
+    {
+        public IReadOnlyList<string> Classes => ["good", "scratch"];
+
+        public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => null;
+
+        public (string Class, double Confidence)? Classify(MediaMessage media) => answer is null ? null : (answer, 1);
+
+        public void Dispose()
+        {
+            // Nothing native.
+        }
+    }
+}
