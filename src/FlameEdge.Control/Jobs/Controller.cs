@@ -55,7 +55,7 @@ public sealed class Controller(
     /// <summary>Takes the content of a model file. Returns true if older agents cannot train all of it.</summary>
     internal Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
 
-    /// <summary>The agents' reports on which models they use on live data. If null, the trial of a new model ends after a week.</summary>
+    /// <summary>The agents' reports on which models they use on live data. If null, no trial gets a vote.</summary>
     public ILiveBoard? Live { get; init; }
 
     /// <summary>The controller's name.</summary>

@@ -93,7 +93,7 @@ public sealed record JobStatus
     /// <summary>After a revert: up to three agents before 0.4.0 whose monitors may keep the withdrawn version.</summary>
     public IReadOnlyList<string>? OlderMonitors { get; init; }
 
-    /// <summary>The job's model in use on live data, such as <c>machines@3fa1c0de</c>.</summary>
+    /// <summary>The model that monitors get, such as <c>machines@3fa1c0de</c>. Its version counts the gateways that use it.</summary>
     public string? Model { get; init; }
 
     /// <summary>A newer model that agents try on live data.</summary>
@@ -110,6 +110,9 @@ public sealed record JobStatus
 
     /// <summary>The last request that the controller has answered, as the operator named it.</summary>
     public string? Request { get; init; }
+
+    /// <summary>The versions that this request has withdrawn.</summary>
+    public IReadOnlyList<string>? Withdrawn { get; init; }
 
     /// <summary>Why the controller refused the last request.</summary>
     public string? Refusal { get; init; }
@@ -140,7 +143,7 @@ public sealed record MissingWorker(
 /// <summary>A model that some agents try on live data before it is adopted.</summary>
 /// <param name="Agents">Agents that try it, at most ten.</param>
 /// <param name="AgentCount">Number of agents that try it.</param>
-/// <param name="Taken">Number of these agents that already use the model.</param>
+/// <param name="Taken">Number of these agents that have accepted the model.</param>
 public sealed record JobTrial(IReadOnlyList<string> Agents, int AgentCount, int Taken)
 {
     /// <summary>Name and version of the model. Missing while it is being made.</summary>

@@ -13,6 +13,9 @@ public sealed record JobVersion
     /// <summary>Whether the job uses it.</summary>
     public required VersionState State { get; init; }
 
+    /// <summary>Number of connected gateways whose monitors use it. Only in the state of a job that a monitor has named.</summary>
+    public int? Gateways { get; init; }
+
     /// <summary>The group that has learned it. Missing if the job's top aggregator or ring has no group.</summary>
     public string? Group { get; init; }
 

@@ -18,7 +18,7 @@ public enum VersionState
     [JsonStringEnumMemberName("trial")]
     Trial,
 
-    /// <summary>It has not passed its trial.</summary>
+    /// <summary>It has not passed its trial, or no gateway has voted on it.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
 

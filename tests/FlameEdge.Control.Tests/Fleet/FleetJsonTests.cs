@@ -171,6 +171,7 @@ public sealed class FleetJsonTests
                     Remove = ["j.f"],
                     Completed = ["j.e"],
                     Withdrawn = [Hash],
+                    CurrentModels = new Dictionary<string, string> { ["j"] = "cd34" },
                     RefusedModels = new Dictionary<string, string> { ["k"] = "r" },
                     Models = new Dictionary<string, string> { ["j"] = Hash },
                     Jobs =
@@ -192,7 +193,8 @@ public sealed class FleetJsonTests
                 """{"epoch":1,"controller":"c","revision":2"""
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
                     + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
-                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}"""
+                    + ""","isDraining":true,"models":{"j":"ab12"},"currentModels":{"j":"cd34"}"""
+                    + ""","remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}"""
                     + ""","completed":["j.e"]}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
@@ -317,6 +319,7 @@ public sealed class FleetJsonTests
                     Controller = "c",
                     Epoch = 2,
                     Request = "r",
+                    Withdrawn = ["j@ab12"],
                     Refusal = "no",
                     Warning = "alone",
                 },
@@ -333,7 +336,7 @@ public sealed class FleetJsonTests
                     + ""","versions":[{"name":"j@12345678","state":"current","time":"1970-01-01T00:00:00Z"}],"versionCount":1"""
                     + ""","olderMonitors":["a"],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
                     + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
-                    + ""","request":"r","refusal":"no","warning":"alone"}""",
+                    + ""","request":"r","withdrawn":["j@ab12"],"refusal":"no","warning":"alone"}""",
                 """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
             },
             {
@@ -379,12 +382,13 @@ public sealed class FleetJsonTests
                 FleetJson.Default.DesiredJob,
                 new DesiredJob
                 {
+                    Version = "ab12",
                     State = "running",
                     Text = JsonDocument.Parse("""{"job":"j"}""").RootElement,
                     Files = new Dictionary<string, string> { ["m.onnx"] = Hash },
                     Request = "r",
                 },
-                """{"state":"running","text":{"job":"j"},"files":{"m.onnx":"ab12"},"request":"r"}""",
+                """{"state":"running","version":"ab12","text":{"job":"j"},"files":{"m.onnx":"ab12"},"request":"r"}""",
                 """{"state":"paused"}"""
             },
             {

@@ -62,7 +62,11 @@ public class LearnedModelsTests
         _fleet.Wish("demo", """{"state":"previous"}""");
         _fleet.Wish("demo", """{"state":"previous"}""");
         _fleet.Review();
-        Assert.Equal("the controller has no earlier model of 'demo'", _fleet.Status().Refusal);
+        Assert.StartsWith(
+            "the controller has no earlier model of 'demo'; 'flame-edge job revert demo@",
+            _fleet.Status().Refusal,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

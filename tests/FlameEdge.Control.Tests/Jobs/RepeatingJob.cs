@@ -84,13 +84,20 @@ internal sealed class RepeatingJob
     }
 
     /// <summary>An agent reports on its model, as its monitor does.</summary>
-    public void Say(string agent, string json)
+    public void Say(string agent, string json, string dataset = "pumps")
     {
-        Fleet.Core.TakeModelReport(agent, Encoding.UTF8.GetBytes(json));
+        Fleet.Core.Monitors.Take(agent, dataset, Encoding.UTF8.GetBytes(json));
         Fleet.Review();
     }
 
-    /// <summary>It uses this model.</summary>
+    /// <summary>Its monitor uses this model, and has compared nothing.</summary>
+    public void Use(string agent, int model) => Say(agent, $$"""{"model":"{{Name(model)}}","verdicts":[]}""");
+
+    /// <summary>Its monitor has compared a model on trial.</summary>
+    public void Vote(string agent, int model, bool accepts, int used) =>
+        Say(agent, $$"""{"model":"{{Name(used)}}","verdicts":[{"model":"{{Name(model)}}","accepts":{{(accepts ? "true" : "false")}}}]}""");
+
+    /// <summary>An agent of 0.4.0 uses this model, which is its vote.</summary>
     public void Take(string agent, int model) => Say(agent, $$"""{"model":"{{Name(model)}}","time":"2026-01-01T00:00:00Z"}""");
 
     /// <summary>It has tried this one and keeps another.</summary>

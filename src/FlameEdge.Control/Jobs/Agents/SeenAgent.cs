@@ -39,6 +39,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>The jobs in the agent's task that another controller has assigned.</summary>
     public IReadOnlyList<TaskJob> Foreign { get; set; } = [];
 
+    /// <summary>A task of an earlier epoch whose withdrawn versions the controller has not read yet; null for none.</summary>
+    public AgentTask? FormerTask { get; set; }
+
     /// <summary>True if the broker has delivered a task for the agent, even one without work.</summary>
     public bool HasTask { get; set; }
 

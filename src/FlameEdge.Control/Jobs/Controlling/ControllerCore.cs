@@ -48,9 +48,10 @@ internal sealed class ControllerCore
         Controllers = new(options);
         Former = new(this, _posted, options.Name);
         IsStandby = options.IsStandby;
-        Offers = new(Fleet, _jobs);
+        Monitors = new(Fleet);
+        Offers = new(Fleet, Monitors, _jobs);
         Models = new(Fleet, Offers, _jobs);
-        _trials = new(Fleet, Offers, MayWork);
+        _trials = new(Fleet, Offers, Monitors, MayWork);
         _repeater = new(_jobs, Requests.NewGeneration, Requests.Begin);
     }
 
@@ -85,6 +86,10 @@ internal sealed class ControllerCore
     public LearnedModels Models { get; }
 
     public ModelOffers Offers { get; }
+
+    public MonitorReports Monitors { get; }
+
+    public DeletedJobs Deleted { get; } = new();
 
     public PrivacyAccounts Privacy { get; } = new();
 
@@ -154,8 +159,15 @@ internal sealed class ControllerCore
     /// <summary>True if this agent may get work.</summary>
     public bool MayWork(string name) => name != _options.Name && Senders.MayWork(name) && !Retired.Contains(name);
 
-    /// <summary>Handles an agent's report on the model that it uses for a telemetry dataset.</summary>
-    public void TakeModelReport(string agent, ReadOnlySpan<byte> json) => _trials.TakeReport(agent, json, _jobs);
+    /// <summary>The problems of the models on live data. Those of a lost agent stay, because it last reported them.</summary>
+    public IEnumerable<ModelProblem> ModelProblems() =>
+        ModelChecks
+            .OfJobs(_jobs.Values)
+            .Concat(
+                Fleet
+                    .Agents.Where(static agent => agent is { Birth: not null, IsDraining: false })
+                    .SelectMany(agent => ModelChecks.OfAgent(agent, Monitors, Offers))
+            );
 
     /// <summary>Decides what to do after the latest changes. Each effect is returned once, so the caller must carry it out.</summary>
     public Effects Review(Moment now)
@@ -215,6 +227,7 @@ internal sealed class ControllerCore
             Removals.Runs = memory.EndedRuns?.FindAll(static run => run is { Name: not null, Agents: not null }) ?? [];
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
+            Deleted.All = memory.DeletedJobs?.FindAll(static job => job is { Job: not null, Versions: not null }) ?? [];
             Privacy.Spent = memory.SpentPrivacy ?? [];
             Origin = memory.Origin;
             ConfigNumber = memory.ConfigNumber;
@@ -235,6 +248,7 @@ internal sealed class ControllerCore
             Origin = Origin,
             OtherEpochs = Claims.Others.Count > 0 ? Claims.Others : null,
             EndedRuns = Removals.Runs.Count > 0 ? Removals.Runs : null,
+            DeletedJobs = Deleted.All.Count > 0 ? Deleted.All : null,
             SpentPrivacy = Privacy.Spent.Count > 0 ? Privacy.Spent : null,
             Numbers = Numbers.Highest,
             ConfigNumber = ConfigNumber,
@@ -287,6 +301,7 @@ internal sealed class ControllerCore
         foreach (var name in Retired.TakeDue(now.Own, effects))
         {
             Fleet.Remove(name);
+            Monitors.Forget(name);
             _tasks.Forget(name);
             effects.Retired.Add(name);
         }
@@ -294,11 +309,14 @@ internal sealed class ControllerCore
 
     private void ReviewJobs(Moment now, Effects effects)
     {
+        FormerWithdrawals.Adopt(Fleet, _jobs);
         _repeater.Step(now, effects);
         var load = new FleetLoad(Fleet, LargestTask);
         var users = Offers.Users();
+        var gateways = Monitors.Gateways();
         foreach (var life in _jobs.Values)
         {
+            life.Progress.Gateways = gateways;
             life.Record.IsUsedLive |= users.Contains(life.Record.Job);
             life.Record.TakenBackAt = _followsOther ? now.World : life.Record.TakenBackAt;
             life.Forgive();

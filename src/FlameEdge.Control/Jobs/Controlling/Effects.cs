@@ -38,9 +38,6 @@ internal sealed class Effects
     /// <summary>True if the controller needs an echo from the broker before it acts on a lost agent.</summary>
     public bool WantsEcho { get; set; }
 
-    /// <summary>True while agents try a model. Their reports decide the trial.</summary>
-    public bool HasTrial { get; set; }
-
     /// <summary>The time until the next review if nothing happens; null if none is needed.</summary>
     public TimeSpan? DueIn { get; private set; }
 

@@ -23,6 +23,9 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
     /// <inheritdoc cref="JobStatus.OlderMonitors"/>
     public IReadOnlyList<string>? OlderMonitors { get; set; }
 
+    /// <summary>The number of connected gateways that use each version, by its name.</summary>
+    public IReadOnlyDictionary<string, int>? Gateways { get; set; }
+
     /// <summary>The stored reason, after the agents that have not confirmed their task.</summary>
     public string? Reason =>
         _unconfirmed is null || record.Reason is null ? _unconfirmed ?? record.Reason : $"{_unconfirmed}; {record.Reason}";

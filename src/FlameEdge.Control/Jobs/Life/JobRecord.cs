@@ -6,23 +6,30 @@ using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Privacy;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Requests;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Rounds;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>The stored state of a job. The controller stores each change before it publishes it.</summary>
 internal sealed class JobRecord
 {
+    private const int MaxDropped = 16;
+
     public required string Job { get; set; }
 
     public required string Generation { get; set; }
 
     /// <summary>The last request acted on.</summary>
     public string? Request { get; set; }
+
+    /// <summary>The last requests acted on, the newest first; null for none.</summary>
+    public List<DoneRequest>? Requests { get; set; }
 
     /// <summary>The job as it was submitted.</summary>
     public required JsonElement Text { get; set; }
@@ -116,6 +123,15 @@ internal sealed class JobRecord
     /// <summary>SHA-256 of the last two lists of versions, the newest first.</summary>
     public List<string> VersionLists { get; set; } = [];
 
+    /// <summary>
+    /// Versions that monitors must leave, although a later run may learn the same model: undecided trials, and those of a deleted job.
+    /// The newest first; null for none.
+    /// </summary>
+    public List<string>? Dropped { get; set; }
+
+    /// <summary>How the job goes on learning after this run; null unless this run only scores a file.</summary>
+    public PausedLearning? Learning { get; set; }
+
     /// <summary>True once a monitor has named the job.</summary>
     public bool IsUsedLive { get; set; }
 
@@ -165,7 +181,20 @@ internal sealed class JobRecord
             .SelectMany(static result => result.Content())
             .Concat(Workers.Select(static worker => worker.Checkpoint))
             .Concat([Document, Start?.Checkpoint, .. Files.Values, .. VersionLists, .. Pages?.Hashes() ?? []])
+            .Concat(Learning?.Files.Values.AsEnumerable() ?? [])
             .OfType<string>();
+
+    /// <summary>Adds a model to <see cref="Dropped"/>. Null changes nothing.</summary>
+    public void Drop(string? model)
+    {
+        if (model is not null && LearnedModelName.VersionOf(model) is var version)
+        {
+            Dropped = [version, .. (Dropped ?? []).Where(known => known != version).Take(MaxDropped - 1)];
+        }
+    }
+
+    /// <summary>The hashes and versions of all models that were refused, withdrawn or dropped.</summary>
+    public IEnumerable<string> Rejected() => Results.SelectMany(static result => result.Left).Concat(Dropped ?? []);
 
     /// <summary>Gives a worker another agent or none, and remembers the one that has its state.</summary>
     public void Move(WorkerRecord worker, string? agent)
@@ -219,6 +248,9 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
 
     /// <summary>Runs whose folders are still on agents; null for none.</summary>
     public List<EndedRun>? EndedRuns { get; init; }
+
+    /// <summary>The versions of the last deleted jobs; null for none.</summary>
+    public List<DeletedJob>? DeletedJobs { get; init; }
 
     /// <inheritdoc cref="PrivacyAccounts.Spent"/>
     public Dictionary<string, List<SpentRounds>>? SpentPrivacy { get; init; }

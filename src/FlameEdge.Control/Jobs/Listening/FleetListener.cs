@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Control.Jobs.Repairing;
@@ -70,7 +71,7 @@ internal sealed class FleetListener
         _work.StartVital(_posts.RunAsync);
     }
 
-    /// <summary>Sends the echo, the listing and the repeats that are due after a review, and subscribes to what a trial needs.</summary>
+    /// <summary>Sends the echo, the listing and the repeats that are due after a review, and subscribes to the monitors' reports.</summary>
     public void Follow(Effects effects)
     {
         if (effects.WantsEcho)
@@ -82,13 +83,16 @@ internal sealed class FleetListener
         _states.Follow(effects, _parts.Inbox.Now.Own);
         MissingWills.Post(Core, _posts, _parts.Inbox.Now.Own, effects);
 
-        // Subscribe only once a model is on trial, because access rights from an earlier version may not cover this topic.
-        if (effects.HasTrial && !_isWatchingModels && _parts.Live is { } live)
+        // Subscribe only once an agent may have a monitor, because access rights from an earlier version may not cover this topic.
+        if (!_isWatchingModels && _parts.Live is { } live && Core.Fleet.Agents.Any(MayHaveMonitor))
         {
             _isWatchingModels = true;
             _work.Start("models of agents", token => WatchModelsAsync(live, token));
         }
     }
+
+    private static bool MayHaveMonitor(SeenAgent agent) =>
+        agent.Birth is { Uses: not null } or { Supports.Count: > 0, Telemetry.Count: > 0 } or { TelemetrySummary: not null };
 
     private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) =>
         notice.Topic switch
@@ -134,15 +138,25 @@ internal sealed class FleetListener
         {
             await foreach (var message in live.WatchAsync(null, [LiveKind.Model], cancellationToken))
             {
-                await _parts.Inbox.PostAsync(_ => Core.TakeModelReport(message.Topic.Agent.Value, message.Payload.Span), cancellationToken);
+                await _parts.Inbox.PostQuietAsync(_ => TakeModelReport(message), cancellationToken);
             }
         }
         catch (ChannelException exception)
         {
             _parts.Log.LogWarning(
-                $"what agents report on their models cannot be read, so the trial of a new model ends after a week: {exception.Message}. "
+                $"what agents report on their models cannot be read, so their votes and problems are unknown: {exception.Message}. "
                     + "Write the access rights again with `flame-edge topology acl`"
             );
+        }
+    }
+
+    // A monitor that learns live reports new figures every minute, which need no review.
+    private void TakeModelReport(LiveMessage message)
+    {
+        var agent = message.Topic.Agent.Value;
+        if (Core.MayWork(agent) && Core.Monitors.Take(agent, message.Topic.Dataset, message.Payload.Span))
+        {
+            _parts.Inbox.AskForReview();
         }
     }
 

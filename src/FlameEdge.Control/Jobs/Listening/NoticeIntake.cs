@@ -259,6 +259,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         {
             agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job))];
             agent.HasTask = true;
+            agent.FormerTask = task;
             if (agent.SentTask is not null)
             {
                 core.Former.Overwritten(agent);

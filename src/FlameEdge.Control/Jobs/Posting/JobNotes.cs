@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Requests;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
 
@@ -50,8 +51,9 @@ internal static class JobNotes
             Controller = controller,
             Epoch = epoch,
             Request = record.Request,
+            Withdrawn = RequestMemory.Withdrawn(record),
         };
-        return RunNotes.AddTo(VersionNotes.AddTo(status, record), life);
+        return RunNotes.AddTo(VersionNotes.AddTo(status, record, life.Progress.Gateways), life);
     }
 
     public static JobSummary Summary(JobLife life)

@@ -123,6 +123,7 @@ internal sealed class PostedNotices(string controller)
                 ? FormerWork.UnknownStatus(name, generation, controller, epoch) with
                 {
                     Request = own.Request,
+                    Withdrawn = own.Withdrawn,
                     Trial = own.Trial,
                     Versions = own.Versions,
                     VersionCount = own.VersionCount,
@@ -131,7 +132,7 @@ internal sealed class PostedNotices(string controller)
             Retain(
                 name,
                 BulletinKind.State,
-                JobStatusText.Write(why is null ? status : status with { Request = request, Refusal = why }),
+                JobStatusText.Write(why is null ? status : status with { Request = request, Refusal = why, Withdrawn = null }),
                 effects
             );
         }

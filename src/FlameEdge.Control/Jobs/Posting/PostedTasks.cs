@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Results;
 
 namespace FlameEdge.Control.Jobs.Posting;
 
@@ -13,9 +14,6 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
 
     // Completed runs pile up while an agent is away. The oldest stay, because it has worked on them.
     private const int MaxCompleted = 8;
-
-    // A full task still has room for these withdrawn versions of each model.
-    private const int MinWithdrawn = 4;
 
     private readonly Dictionary<string, (byte[] Body, long Revision)> _tasks = new(StringComparer.Ordinal);
 
@@ -99,7 +97,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
 
     // An empty task makes a released agent delete all its jobs. So it goes only to an agent whose work this controller knows.
     private bool NeedsFirst(SeenAgent agent, AgentTask task) =>
-        task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null }
+        task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null, Withdrawn: null or [] }
         || (agent.Birth is not null && (agent.Foreign.Count > 0 || (agent.State is { Incarnation: > 0 } state && Knows(state))));
 
     private bool Knows(AgentState state) =>
@@ -111,10 +109,11 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         var json = FleetJson.Write(task, FleetJson.Default.AgentTask);
         return json.Length <= core.LargestTask ? (task, json)
             : task.Completed is not null ? Fit(task with { Completed = null })
-            : task.Withdrawn is { } left && left.Count > MinWithdrawn * (task.Models?.Count ?? 0)
+            : task.Withdrawn is { } left && left.Count > ModelOffers.MinWithdrawn * (task.Models?.Count ?? 0)
                 ? Fit(task with { Withdrawn = [.. left.SkipLast(1)] })
             : task.RefusedModels is not null ? Fit(task with { RefusedModels = null })
             : task.Remove is { } folders ? Fit(task with { Remove = folders.Count > 1 ? [.. folders.Take(folders.Count * 3 / 4)] : null })
+            : task.CurrentModels is not null ? Fit(task with { CurrentModels = null })
             : null;
     }
 
@@ -124,6 +123,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         && last.Jobs.SequenceEqual(next.Jobs)
         && (last.Models is null || next.Models?.SequenceEqual(last.Models) == true)
         && (last.RefusedModels?.AsEnumerable() ?? []).SequenceEqual(next.RefusedModels?.AsEnumerable() ?? [])
+        && (last.CurrentModels?.AsEnumerable() ?? []).SequenceEqual(next.CurrentModels?.AsEnumerable() ?? [])
         && (last.Withdrawn ?? []).SequenceEqual(next.Withdrawn ?? [])
         && next.Remove?.Except(last.Remove ?? []).Any() != true;
 }

@@ -18,10 +18,9 @@ internal static class NextRun
 
     /// <summary>When the next run starts; null if the job is running, does not repeat, was stopped, or has a model on trial.</summary>
     public static DateTimeOffset? TimeOf(JobLife life) =>
-        life.FleetSettings.Repeat is { } pause
-        && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end }
+        life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end }
         && life.Record.Results.TrueForAll(static result => result.OnTrial is null)
-            ? end + pause
+            ? life.Record.Learning?.Due ?? end + life.FleetSettings.Repeat
             : null;
 
     /// <summary>Creates the record of the next run.</summary>
@@ -31,12 +30,12 @@ internal static class NextRun
             Job = former.Job,
             Generation = generation,
             Request = former.Request,
-            Text = former.Text,
-            Files = former.Files,
+            Text = former.Learning?.Text ?? former.Text,
+            Files = former.Learning?.Files ?? former.Files,
             Submitted = now.World,
             IsByDevice = true,
-            LearnsWholeFile = former.LearnsWholeFile,
-            ModelFileBytes = former.ModelFileBytes,
+            LearnsWholeFile = former.Learning?.LearnsWholeFile ?? former.LearnsWholeFile,
+            ModelFileBytes = former.Learning?.ModelFileBytes ?? former.ModelFileBytes,
             Replaced = former.Replaced,
         };
 
@@ -44,7 +43,12 @@ internal static class NextRun
     public static void Inherit(JobRecord former, JobRecord next)
     {
         next.Serial = former.Serial + 1;
-        next.Run = OriginOf(former) == OriginOf(next) ? former.Run + 1 : 1;
+        next.Run =
+            OriginOf(former) == OriginOf(next) ? former.Run + 1
+            : former.Learning is { } paused && HashOfOrigin(paused.Text, paused.Files) == OriginOf(next) ? paused.Run + 1
+            : 1;
+        next.Requests = former.Requests;
+        next.Dropped = former.Dropped;
         next.Results = former.Results;
         next.VersionLists = former.VersionLists;
         next.IsUsedLive = former.IsUsedLive;
@@ -74,12 +78,7 @@ internal static class NextRun
     }
 
     /// <summary>A hash of what decides a job's first model: its section <c>model</c>, the file that this names, and the seed.</summary>
-    public static string OriginOf(JobRecord record)
-    {
-        var job = JsonObject.Create(record.Text);
-        var file = JobText.ValueOf(record.Text, "model", "path") is { } path ? record.Files.GetValueOrDefault(path) : null;
-        return ContentExchange.HashOf(Encoding.UTF8.GetBytes($"{Sorted(job?["model"])} {file} {job?["seed"]}"))[..16];
-    }
+    public static string OriginOf(JobRecord record) => HashOfOrigin(record.Text, record.Files);
 
     /// <summary>
     /// Removes the keys that only controllers need from a job's text, because agents of the first release reject unknown keys.
@@ -88,6 +87,13 @@ internal static class NextRun
         JsonObject.Create(text) is { } job && job["fleet"] is JsonObject fleet && (fleet.Remove(Repeat) | fleet.Remove("canary"))
             ? JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject)
             : text;
+
+    private static string HashOfOrigin(JsonElement text, Dictionary<string, string> files)
+    {
+        var job = JsonObject.Create(text);
+        var file = JobText.ValueOf(text, "model", "path") is { } path ? files.GetValueOrDefault(path) : null;
+        return ContentExchange.HashOf(Encoding.UTF8.GetBytes($"{Sorted(job?["model"])} {file} {job?["seed"]}"))[..16];
+    }
 
     private static void ChooseStart(JobRecord record)
     {

@@ -15,7 +15,11 @@ internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<s
     /// <summary>Starts the runs that are due.</summary>
     public void Step(Moment now, Effects effects)
     {
-        foreach (var life in jobs.Values.Where(life => life.FleetSettings.Repeat is not null && life.IsOver).ToList())
+        foreach (
+            var life in jobs
+                .Values.Where(static life => life.IsOver && (life.FleetSettings.Repeat is not null || life.Record.Learning is not null))
+                .ToList()
+        )
         {
             if (life.Record.OverSince > now.World)
             {

@@ -33,8 +33,16 @@ internal sealed class JobRequests(
     {
         var known = jobs.GetValueOrDefault(job);
         // An operator repeats its request until the answer comes, also while a large file is on its way.
-        if (request.Request is { } id && (id == known?.Record.Request || id == _awaited.GetValueOrDefault(job)?.Wish.Request))
+        if (request.Request is { } id && id == _awaited.GetValueOrDefault(job)?.Wish.Request)
         {
+            return;
+        }
+
+        if (request.Request is { } done && known is not null && RequestMemory.Knows(known.Record, done, now.World))
+        {
+            // Another request may have replaced the answer before the operator read it.
+            known.Record.Request = done;
+            posted.Answered(job);
             return;
         }
 
@@ -44,32 +52,39 @@ internal sealed class JobRequests(
                 Submit(new Submission(job, from, request), known, now);
                 break;
             case "running" when known is { IsOver: false }:
-                Turn(known, DesiredState.Run, request);
+                Turn(known, DesiredState.Run, request, now);
                 break;
             case "running" when known is { Record: { Outcome: JobPhase.Failed, Wish: not DesiredState.Delete } }:
                 known.Reopen(now);
-                Turn(known, DesiredState.Run, request);
+                Turn(known, DesiredState.Run, request, now);
                 break;
             case "paused" when known is { IsOver: false }:
-                Turn(known, DesiredState.Pause, request);
+                Turn(known, DesiredState.Pause, request, now);
                 break;
             case "stopped" when known is not null:
-                Turn(known, DesiredState.Stop, request);
+                Turn(known, DesiredState.Stop, request, now);
                 break;
             case "deleted" when known is not null:
-                Turn(known, DesiredState.Delete, request);
+                Turn(known, DesiredState.Delete, request, now);
                 break;
             case "deleted":
                 // A controller that has lost its state may have left the job's messages at the broker.
                 Delete(job);
                 break;
-            case "previous" when known is not null && VersionChanges.Revert(known.Record):
+            case "previous" when known is not null && VersionChanges.Revert(known.Record) is { } withdrawn:
                 RunNotes.NoteRevert(known.Record);
-                known.Record.Request = request.Request ?? known.Record.Request;
-                posted.Answered(job);
+                Answer(known.Record, request, now, withdrawn.Count > 0 ? withdrawn : null);
+                break;
+            case "withdrawn" or "accepted" when known is not null:
+                Decide(known.Record, request, now);
                 break;
             case "previous" when known is not null:
-                Refuse(job, request.Request, now.Own, $"the controller has no earlier model of '{job}'");
+                Refuse(
+                    job,
+                    request.Request,
+                    now.Own,
+                    $"the controller has no earlier model of '{job}'{VersionRequests.Advice(known.Record)}"
+                );
                 break;
             default:
                 Refuse(job, request.Request, now.Own, WhyImpossible(job, known, request));
@@ -114,9 +129,11 @@ internal sealed class JobRequests(
             record.EarlierGenerations = [former.Generation, .. former.EarlierGenerations.Take(MaxEarlierGenerations - 1)];
             core.Removals.Replace(former);
             core.Privacy.Close(former);
+            record.Learning = PausedLearning.Of(ended, record);
             NextRun.Inherit(former, record);
         }
 
+        core.Deleted.PassTo(record);
         ForgetForeign(record.Job);
         jobs[record.Job] = new JobLife(record, options);
         posted.Answered(record.Job);
@@ -138,6 +155,7 @@ internal sealed class JobRequests(
         if (jobs.Remove(job, out var known))
         {
             core.Privacy.Close(known.Record);
+            core.Deleted.Add(known.Record);
         }
 
         core.Removals.RemoveJob(job, known?.Record);
@@ -182,7 +200,6 @@ internal sealed class JobRequests(
         var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
         if (known is { IsOver: false, Record: var record })
         {
-            record.Request = request.Request ?? record.Request;
             record.Wish = DesiredState.Run;
             known.RetryRefused();
             if (!SubmissionChecks.IsSame(record, request))
@@ -190,7 +207,7 @@ internal sealed class JobRequests(
                 known.Change(text, files);
             }
 
-            posted.Answered(job);
+            Answer(record, request, now);
             return;
         }
 
@@ -214,13 +231,32 @@ internal sealed class JobRequests(
         }
 
         Begin(next);
+        Answer(next, request, now);
     }
 
-    private void Turn(JobLife life, DesiredState state, DesiredJob request)
+    private void Decide(JobRecord record, DesiredJob request, Moment now)
     {
-        life.Record.Request = request.Request ?? life.Record.Request;
+        var (withdrawn, refusal) = VersionRequests.Decide(record, request);
+        if (refusal is null)
+        {
+            Answer(record, request, now, withdrawn);
+        }
+        else
+        {
+            Refuse(record.Job, request.Request, now.Own, refusal);
+        }
+    }
+
+    private void Answer(JobRecord record, DesiredJob request, Moment now, IReadOnlyList<string>? withdrawn = null)
+    {
+        RequestMemory.Note(record, request.Request, now.World, withdrawn);
+        posted.Answered(record.Job);
+    }
+
+    private void Turn(JobLife life, DesiredState state, DesiredJob request, Moment now)
+    {
         life.Record.Wish = life.Record.Wish is DesiredState.Delete ? DesiredState.Delete : state;
-        posted.Answered(life.Record.Job);
+        Answer(life.Record, request, now);
     }
 
     private void Refuse(string job, string? request, TimeSpan? passingAt, string why) =>

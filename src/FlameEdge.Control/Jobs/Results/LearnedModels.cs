@@ -63,7 +63,7 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
         {
             if (result.Versions.Find(version => !version.IsMade && version.Source?.Checkpoint == order.Checkpoint) is { } version)
             {
-                VersionChanges.Made(result, version, made);
+                VersionChanges.Made(record, result, version, made);
             }
         }
     }

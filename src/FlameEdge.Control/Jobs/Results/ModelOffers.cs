@@ -8,8 +8,11 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Control.Jobs.Results;
 
 /// <summary>Decides which version of a job each agent gets for its monitors.</summary>
-internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
+internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IReadOnlyDictionary<string, JobLife> jobs)
 {
+    /// <summary>A full task still has room for these withdrawn versions of each model.</summary>
+    public const int MinWithdrawn = 4;
+
     private const int MaxNamed = 3;
 
     /// <summary>The agents that use each job's models.</summary>
@@ -31,6 +34,13 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
     /// <summary>True if an agent names this version.</summary>
     public bool IsPinned(string job, StoredVersion version) =>
         Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && version.Has(use.Name));
+
+    /// <summary>True if the controller has the file of this version.</summary>
+    public bool Keeps(LearnedModelName name) => ModelOf(name, string.Empty, []) is not null;
+
+    /// <summary>The name of the version that an agent's monitors should use; null if it names a version itself, or there is none.</summary>
+    public string? CurrentOf(SeenAgent agent, string job) =>
+        NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [{ Offered: { } offered }] ? offered.NameIn(job) : null;
 
     /// <summary>After a revert, the agents whose monitors return at once only to their own previous model; null for none.</summary>
     public IReadOnlyList<string>? OlderMonitors(JobRecord record)
@@ -56,6 +66,7 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
         }
 
         var models = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var currents = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var refusals = new SortedDictionary<string, string>(StringComparer.Ordinal);
         List<(int Age, string Model)> left = [];
         foreach (var name in NamesOf(agent))
@@ -65,6 +76,13 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
             if (ModelOf(name, agent.Name, results) is { } model)
             {
                 models[name.ToString()] = model;
+                if (name.Version is null && results[0].OnTrial?.Predictor == model && EarlierOf(agent, name.Job, results[0]) is { } current)
+                {
+                    currents[name.ToString()] = current;
+                }
+
+                // A monitor keeps the model of a deleted job until the new job has one.
+                left.AddRange(DroppedOf(name.Job).Index());
             }
             else if (name.Version is null && Refusal(name.Job, results) is { } why)
             {
@@ -72,11 +90,16 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
             }
         }
 
+        // A full task cuts the list, so the versions that the monitors still have come first.
+        var held = reports.Of(agent).SelectMany(static report => new[] { report.Value.Used(), report.Value.Trial?.Model }).ToList();
+        bool IsHeld(string model) => held.Exists(name => name?.EndsWith($"@{model}", StringComparison.Ordinal) == true);
+        var withdrawn = left.OrderBy(static one => one.Age).Select(static one => LearnedModelName.VersionOf(one.Model)).Distinct().ToList();
         return task with
         {
             Models = models.Count > 0 ? models : null,
+            CurrentModels = currents.Count > 0 ? currents : null,
             RefusedModels = refusals.Count > 0 ? refusals : null,
-            Withdrawn = [.. left.OrderBy(static one => one.Age).Select(static one => LearnedModelName.VersionOf(one.Model)).Distinct()],
+            Withdrawn = withdrawn.Skip(MinWithdrawn).Any(IsHeld) ? [.. withdrawn.OrderByDescending(IsHeld)] : withdrawn,
         };
     }
 
@@ -90,6 +113,24 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
         fleet.Agents.Where(static agent => agent.Birth?.Uses is not null).SelectMany(NamesOf, static (agent, name) => (agent, name));
 
     private List<ResultRecord> ResultsOf(string job) => jobs.GetValueOrDefault(job)?.Record.Results ?? [];
+
+    private IEnumerable<string> DroppedOf(string job) =>
+        (jobs.GetValueOrDefault(job)?.Record.Dropped ?? []).Where(dropped =>
+            !ResultsOf(job)
+                .Exists(result =>
+                    result.Versions.Exists(one => one.IsUsable && one.Predictor?.StartsWith(dropped, StringComparison.Ordinal) == true)
+                )
+        );
+
+    // After a change of the graph, the earlier version belongs to another result.
+    private string? EarlierOf(SeenAgent agent, string job, ResultRecord own) =>
+        ResultsOf(job)
+            .Where(other =>
+                own.Overlaps(other) && (other.Group is null || other.Agents?.Contains(agent.Name) == true || HasLabel(agent, other))
+            )
+            .Prepend(own)
+            .Select(static result => result.Offered?.Predictor)
+            .FirstOrDefault(static model => model is not null);
 
     // A monitor may still have the model of a former graph or group. Its own results come first, because a full task cuts the list.
     private IEnumerable<(int Age, string Model)> LeftOf(string job, List<ResultRecord> own)

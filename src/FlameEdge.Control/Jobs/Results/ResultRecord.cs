@@ -53,6 +53,15 @@ internal sealed class ResultRecord
     [JsonIgnore]
     public StoredVersion? Newest => Versions.Find(static version => version.IsUsable);
 
+    /// <summary>The newest version, if its trial has ended without a vote.</summary>
+    [JsonIgnore]
+    public StoredVersion? WithoutVote =>
+        Versions.Find(static version => version.State != VersionState.Unfinished) is { HasNoVote: true } newest ? newest : null;
+
+    /// <summary>True if it has an accepted version, or else a result that serves the same gateways has one.</summary>
+    public bool HasEarlier(JobRecord record) =>
+        Current is not null || record.Results.Exists(other => Overlaps(other) && other.Current is not null);
+
     public StoredVersion? Find(VersionState state) => Versions.Find(version => version.State == state);
 
     /// <summary>True if the two serve the same gateways, because the job has changed between one model and one for each group.</summary>

@@ -37,6 +37,14 @@ internal sealed class StoredVersion
     /// <summary>The size of the predictor, or else of the checkpoint; 0 if that is not known.</summary>
     public long Bytes { get; set; }
 
+    /// <summary>True if it is refused because its trial has ended without a vote.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNoVote { get; set; }
+
+    /// <summary>True if its model was rejected before. An old task that names it as withdrawn is then out of date.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRestored { get; set; }
+
     /// <summary>True if it is accepted or on trial.</summary>
     [JsonIgnore]
     public bool IsUsable => State is VersionState.Accepted or VersionState.Trial;
@@ -55,6 +63,7 @@ internal sealed class StoredVersion
     {
         State = state;
         Trial = null;
+        HasNoVote = false;
     }
 }
 

@@ -1,12 +1,16 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Texts;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Results;
 
 /// <summary>Adds the versions that runs leave, and takes them back.</summary>
 internal static class VersionChanges
 {
+    /// <summary>Why the newest model is not in use after a revert.</summary>
+    public const string TakenBack = "an operator has taken it back";
+
     /// <summary>True if the run has ended with a model that is no version yet.</summary>
     public static bool AreDue(JobLife life) =>
         LeavesVersions(life) && life.Results.All.Any(one => DueOf(life.Record, one.Result) is not null);
@@ -24,8 +28,12 @@ internal static class VersionChanges
             }
 
             // With no other version, the one on trial is the model that monitors already use.
-            var hasCurrent = result.Current is not null;
-            result.OnTrial?.Become(hasCurrent ? VersionState.Refused : VersionState.Accepted);
+            if (result is { OnTrial: { } replaced, Current: not null })
+            {
+                Drop(record, replaced);
+            }
+
+            result.OnTrial?.Become(VersionState.Accepted);
             var isTried = life.FleetSettings is { Repeat: not null } or { Canary: not null };
             var version = new StoredVersion
             {
@@ -43,11 +51,36 @@ internal static class VersionChanges
         }
     }
 
+    /// <summary>Refuses a version whose trial is not decided. Monitors leave it, but a later run may learn the same model.</summary>
+    public static void Drop(JobRecord record, StoredVersion version)
+    {
+        version.Become(VersionState.Refused);
+        record.Drop(version.Predictor);
+    }
+
+    /// <summary>Takes a version back, with the checkpoint of its run.</summary>
+    public static void Withdraw(ResultRecord result, StoredVersion version, string why)
+    {
+        var isNewest = result.Versions.Find(static one => one.State != VersionState.Unfinished) == version;
+        result.Reject(version, VersionState.Withdrawn, isNewest ? why : null);
+        result.Run.IsPassedOver |= version.Source is { } source && source.Checkpoint == result.Run.Versioned;
+    }
+
+    /// <summary>Accepts a version that is on trial, or whose trial has ended without a vote.</summary>
+    public static void Accept(JobRecord record, ResultRecord result, StoredVersion version)
+    {
+        Restore(record, version);
+        version.Become(VersionState.Accepted);
+        result.Refusal = null;
+    }
+
     /// <summary>Records a version's predictor. The list has each model once, because the predictor gives it its name.</summary>
-    public static void Made(ResultRecord result, StoredVersion version, MadeModel made)
+    public static void Made(JobRecord record, ResultRecord result, StoredVersion version, MadeModel made)
     {
         var same = made.Predictor is null ? null : result.Versions.Find(known => known.Predictor == made.Predictor);
         var isGiven = version.Source?.IsGiven == true;
+        var wasWithdrawn = same?.State == VersionState.Withdrawn;
+        version.IsRestored = same?.IsRestored == true;
         version.IsMade = !made.IsPutOff;
         version.IsPutOff = made.IsPutOff;
         version.Predictor = made.Predictor;
@@ -66,33 +99,40 @@ internal static class VersionChanges
         else if (made.Predictor is { } model && version.IsUsable && result.Left.Contains(model))
         {
             // An operator who submits the file itself wants it back.
-            if (isGiven || !HasOther(result, version))
+            if (isGiven || !(wasWithdrawn || HasOther(result, version)))
             {
-                result.Left.Remove(model);
+                version.IsRestored = result.Left.Remove(model);
             }
             else
             {
                 result.Reject(version, VersionState.Withdrawn, "it was taken back before");
             }
         }
+
+        if (version.IsUsable)
+        {
+            Restore(record, version);
+        }
     }
 
     /// <summary>
     /// Ends a trial, or withdraws the current version if an older one exists. Tools then also pass over an unfinished run.
     /// </summary>
-    /// <returns>False if there is nothing to go back to.</returns>
-    public static bool Revert(JobRecord record)
+    /// <returns>The names of the withdrawn versions; null if there is nothing to go back to.</returns>
+    public static List<string>? Revert(JobRecord record)
     {
         // A group that has missed the last run keeps its version.
         var inUse = record.Results.FindAll(result => !result.IsReplacedIn(record) && HasOlder(record, result));
         var serial = inUse.Max(static result => result.Newest?.Serial);
         var hasChanged = false;
+        List<string> withdrawn = [];
         foreach (var result in record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record)))
         {
             var isWithdrawn = inUse.Contains(result) && result.Newest?.Serial == serial;
             if (isWithdrawn && result.Newest is { } newest)
             {
-                result.Reject(newest, VersionState.Withdrawn, "an operator has taken it back");
+                result.Reject(newest, VersionState.Withdrawn, TakenBack);
+                withdrawn.Add(newest.NameIn(record.Job));
             }
 
             var hadUnfinished = result.Versions.RemoveAll(static version => version.State == VersionState.Unfinished) > 0;
@@ -103,8 +143,11 @@ internal static class VersionChanges
             }
         }
 
-        return hasChanged;
+        return hasChanged ? withdrawn : null;
     }
+
+    private static void Restore(JobRecord record, StoredVersion version) =>
+        version.IsRestored |= version.Predictor is { } model && record.Dropped?.Remove(LearnedModelName.VersionOf(model)) == true;
 
     // Keeps the newer of two equal versions, unless that would take back an accepted one.
     private static bool Replaces(ResultRecord result, StoredVersion version, StoredVersion same)

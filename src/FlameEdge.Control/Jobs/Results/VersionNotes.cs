@@ -40,7 +40,7 @@ internal static class VersionNotes
             model is { Document: { } document, Checkpoint: { } hash } && hash != run?.Hash ? new EarlierModel(document, hash) : null;
 
         // The oldest tools know only the key "checkpoint".
-        var isPassedOver = earlier is not null && run?.Round > 0;
+        var isPassedOver = (earlier is not null || (model is null && HasOnlyWithdrawn(record))) && run?.Round > 0;
         return summary with
         {
             Checkpoint = isPassedOver ? earlier?.Checkpoint : run?.Hash ?? record.Start?.Checkpoint,
@@ -52,7 +52,7 @@ internal static class VersionNotes
     }
 
     /// <summary>Adds the versions, and what monitors use and try.</summary>
-    public static JobStatus AddTo(JobStatus status, JobRecord record)
+    public static JobStatus AddTo(JobStatus status, JobRecord record, IReadOnlyDictionary<string, int>? gateways)
     {
         var results = record.Results;
         var count = results.Sum(static result => result.Versions.Count);
@@ -64,10 +64,18 @@ internal static class VersionNotes
                 : null,
             Trial = FirstOf(results, static result => result.OnTrial) is { Trial: { } trial } tried ? TrialOf(record, tried, trial) : null,
             RefusedModel = FirstOf(results, static result => result.Refusal),
-            Versions =
-                count == 0 ? null : [.. versions.Select(static one => one with { Document = null, Checkpoint = null, Predictor = null })],
+            Versions = count == 0 ? null : [.. versions.Select(Brief)],
             VersionCount = count == 0 ? null : count,
         };
+
+        JobVersion Brief(JobVersion version) =>
+            version with
+            {
+                Document = null,
+                Checkpoint = null,
+                Predictor = null,
+                Gateways = record.IsUsedLive ? gateways?.GetValueOrDefault(version.Name) : null,
+            };
     }
 
     // The results of a former graph give no model once a later one has any.
@@ -75,7 +83,12 @@ internal static class VersionNotes
     {
         var listed = record.Results.ConvertAll(result => (Serial: RankOf(record, result), Result: Listed(record, result)));
         var serial = listed.Max(static one => one.Result.HasModel ? one.Serial : (int?)null);
-        if (serial is null && record.Results is [{ Run.Newest: { } first }, ..] && !JobText.OnlyScores(record.Text))
+        if (
+            serial is null
+            && record.Results is [{ Run.Newest: { } first }, ..]
+            && !JobText.OnlyScores(record.Text)
+            && !HasOnlyWithdrawn(record)
+        )
         {
             listed[0] = (listed[0].Serial, listed[0].Result with { Document = record.Document, Checkpoint = first.Hash });
         }
@@ -84,6 +97,9 @@ internal static class VersionNotes
             one.Serial < serial ? new(one.Result.Name, one.Result.Versions) { Group = one.Result.Group } : one.Result
         );
     }
+
+    private static bool HasOnlyWithdrawn(JobRecord record) =>
+        record.Results is [{ Versions: [_, ..] versions }, ..] && versions.TrueForAll(static one => one.State == VersionState.Withdrawn);
 
     // "job revert" may have gone back to a former graph.
     private static int RankOf(JobRecord record, ResultRecord result) =>
@@ -94,7 +110,9 @@ internal static class VersionNotes
     private static ListedResult Listed(JobRecord record, ResultRecord result)
     {
         var listed = new ListedResult(result.Name, VersionsOf(record, result)) { Group = result.Group };
-        var chosen = result.Find(VersionState.Unfinished) ?? result.Current ?? result.Versions.FirstOrDefault();
+        var chosen = result.Find(VersionState.Unfinished)
+            ?? result.Current
+            ?? result.Versions.Find(static one => one.State != VersionState.Withdrawn);
         return result.Unfinished(record) is { } checkpoint ? listed with { Document = record.Document, Checkpoint = checkpoint.Hash }
             : chosen is null ? listed
             : listed.With(listed.Versions[result.Versions.IndexOf(chosen)]);
