@@ -16,13 +16,21 @@ internal static class RunsText
         var former = FormerScore(status) is { } score ? $"{score}{(status.IsFormerOfOtherRows == true ? " on earlier rows" : "")}" : null;
         yield return status.Run is { } run ? $"run {run}{(former is null ? "" : $", {former}")}" : former;
         yield return status.NextRun is { } next ? $"next run {next.UtcDateTime:u}" : null;
-        yield return status.Model is { } model ? $"{model} in use" : null;
+        yield return status.Model is { } model ? UseOf(model, status) : null;
         yield return status.Trial is { } trial ? $"{trial.Model ?? "a new model"} on trial{Agents(trial)}" : null;
         yield return status.RefusedModel is { } why ? $"the newest model is not in use: {why}" : null;
         yield return status.OlderMonitors is { } older
             ? $"agents before 0.4.0 may keep the withdrawn model: upgrade {string.Join(", ", older)}, or name the version in their monitors"
             : null;
     }
+
+    private static string UseOf(string model, JobStatus status) =>
+        status.Versions?.FirstOrDefault(version => version.Name == model)?.Gateways switch
+        {
+            null => $"{model} in use",
+            0 => $"{model} offered, but no connected gateway reports that it uses it",
+            var count => $"{model} in use on {count} {(count == 1 ? "gateway" : "gateways")}",
+        };
 
     private static string? FormerScore(JobStatus status) =>
         status.FormerNumbers is { Count: > 0 } numbers ? $"{string.Join(", ", numbers)} before it"

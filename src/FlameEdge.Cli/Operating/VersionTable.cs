@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Control.Jobs;
@@ -12,20 +13,22 @@ internal static class VersionTable
     {
         var versions = status.Versions ?? [];
         var hasGroups = versions.Any(static version => version.Group is not null);
-        var table = hasGroups
-            ? Terminal.Table("version", "state", "time", "score", "group")
-            : Terminal.Table("version", "state", "time", "score");
+        var hasGateways = versions.Any(static version => version.Gateways is not null);
+        var table = Terminal.Table(Shown(["version", "state", "time", "score", "group", "gateways"]));
         foreach (var version in versions)
         {
             var time = version.Time is { } end ? $"{end.UtcDateTime:u}" : "-";
-            string[] cells = [version.Name, JobViews.Word(version.State), time, ScoreOf(version), version.Group ?? "-"];
-            table.AddRow(cells.Take(table.Columns.Count).Select(Terminal.Cell).ToArray());
+            var gateways = version.Gateways?.ToString(CultureInfo.InvariantCulture) ?? "-";
+            string[] cells = [version.Name, JobViews.Word(version.State), time, ScoreOf(version), version.Group ?? "-", gateways];
+            table.AddRow(Shown(cells).Select(Terminal.Cell).ToArray());
         }
 
         if (versions.Count > 0)
         {
             Terminal.Show(output, table);
         }
+
+        string[] Shown(string[] cells) => [.. cells[..4], .. hasGroups ? cells[4..5] : [], .. hasGateways ? cells[5..] : []];
     }
 
     private static string ScoreOf(JobVersion version) =>

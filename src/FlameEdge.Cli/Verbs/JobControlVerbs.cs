@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Verbs;
 
 /// <summary>
 /// The verbs that show and control a controller's jobs: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>,
-/// <c>stop</c>, <c>delete</c>, <c>revert</c>.
+/// <c>stop</c>, <c>delete</c>, <c>revert</c>, <c>accept</c>.
 /// </summary>
 internal static class JobControlVerbs
 {
@@ -26,7 +26,8 @@ internal static class JobControlVerbs
             Ask("resume", "Continue a paused or failed job.", "running"),
             Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
             Ask("delete", "Stop a job, and delete it with all its versions.", "deleted"),
-            Ask("revert", "Go back one version of a job: for monitors, for job show --out, and for the next run.", "previous"),
+            JobVersionVerbs.Revert(),
+            JobVersionVerbs.Accept(),
         ];
 
     /// <summary>The argument that names a job.</summary>
@@ -96,10 +97,6 @@ internal static class JobControlVerbs
                 if (await session.AskAsync(new JobId(job), new DesiredJob { State = state }, cancellationToken) is { } status)
                 {
                     JobViews.WriteStatus(output, status, asking.IsJson(parsed));
-                    if (state == "previous" && !asking.IsJson(parsed))
-                    {
-                        VersionTable.Write(output, status);
-                    }
                 }
                 else
                 {

@@ -54,7 +54,8 @@ internal static class JobShowVerb
         return verb;
     }
 
-    private static LearnedModelName ReadName(string text) =>
+    /// <summary>Reads <c>JOB</c> or <c>JOB@VERSION</c>.</summary>
+    public static LearnedModelName ReadName(string text) =>
         !text.Contains('@', StringComparison.Ordinal)
             ? new(text)
             : LearnedModelName.Read(text)

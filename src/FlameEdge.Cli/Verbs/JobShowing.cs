@@ -56,7 +56,13 @@ internal sealed class JobShowing(
             var models = await job.ModelsAsync(version);
             if (!isShown)
             {
-                var all = await JobResults.ReadVersionsAsync(job);
+                // Only the job's state counts gateways.
+                var all = (await JobResults.ReadVersionsAsync(job)).Select(one =>
+                    one with
+                    {
+                        Gateways = status.Versions?.FirstOrDefault(counted => counted.Name == one.Name)?.Gateways,
+                    }
+                );
                 await PrintAsync(status with { Versions = [.. all.Where(one => version is null || one.Name == models[0].Version)] });
             }
 

@@ -98,7 +98,12 @@ internal sealed class StoredJobContent(AgentId controller, JobSummary summary, F
             return [found.FirstOrDefault() ?? throw NoVersion(version)];
         }
 
-        return results.Where(static result => result.HasModel).ToList() is { Count: > 0 } models ? models : throw await NoModelAsync();
+        return results.Where(static result => result.HasModel).ToList() is { Count: > 0 } models ? models
+            : results.SelectMany(static result => result.Versions).FirstOrDefault() is { State: VersionState.Withdrawn } last
+                ? throw new DatasetException(
+                    $"all versions of '{summary.Job}' are withdrawn: run it again, or name one, such as {last.Name}"
+                )
+            : throw await NoModelAsync();
     }
 
     private static bool HasPlainName(ListedResult result) =>

@@ -11,7 +11,8 @@ internal sealed record VersionRow(
     DateTimeOffset? Time,
     double? Accuracy,
     string? Errors,
-    string? Scores
+    string? Scores,
+    int? Gateways
 )
 {
     public static VersionRow Of(JobVersion version) =>
@@ -22,6 +23,7 @@ internal sealed record VersionRow(
             version.Time,
             version.Accuracy,
             JobRow.ErrorsOf(version.Numbers),
-            version.Loss is null ? null : OwnMetrics.TextOf(version.Accuracy, version.Loss, null)
+            version.Loss is null ? null : OwnMetrics.TextOf(version.Accuracy, version.Loss, null),
+            version.Gateways
         );
 }

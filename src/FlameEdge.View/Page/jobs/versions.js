@@ -11,11 +11,14 @@ export class Versions {
   /** Shows a job's current state. */
   show({ name, versions = [], versionCount = 0 }) {
     this.element.hidden = versionCount === 0;
-    const heads = ["Version", "State", "Time", "Score", ...versions.some(one => one.group) ? ["Group"] : []];
-    const cellsOf = one => [one.name, one.state, one.time ? clock(one.time) : "–", scoreOf(one), one.group ?? "–"];
+    const isShown = [true, true, true, true, versions.some(one => one.group), versions.some(one => Number.isInteger(one.gateways))];
+    const shown = cells => cells.filter((_, column) => isShown[column]);
+    const heads = shown(["Version", "State", "Time", "Score", "Group", "Gateways"]);
+    const cellsOf = one =>
+      shown([one.name, one.state, one.time ? clock(one.time) : "–", scoreOf(one), one.group ?? "–", count(one.gateways ?? 0)]);
     const rest = `The job has ${count(versionCount)} versions. 'flame-edge job show ${name}' lists all.`;
     redraw(this.#content,
-      versions.length === 0 ? null : table("Versions", heads, versions.map(one => cellsOf(one).slice(0, heads.length))),
+      versions.length === 0 ? null : table("Versions", heads, versions.map(cellsOf)),
       versionCount > versions.length ? element("p", { class: "note" }, rest) : null);
   }
 }
