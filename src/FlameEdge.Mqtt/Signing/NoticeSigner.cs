@@ -9,7 +9,8 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt.Signing;
 
 /// <summary>
-/// Signs the messages that assign or request work, with the client's certificate for the broker. Also verifies the signatures of others.
+/// Signs the list of problems, and the messages that assign or request work, with the client's certificate for the broker.
+/// Also verifies the signatures of others.
 /// </summary>
 internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider time, ILogger logger) : IDisposable
 {

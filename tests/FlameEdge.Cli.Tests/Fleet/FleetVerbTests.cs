@@ -374,7 +374,9 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     [Fact]
     public async Task The_doctor_finds_everything_well_and_says_what_is_not()
     {
-        await fleet.AskUntilAsync("the controller lists none", "doctor", "--state", fleet.PathOf("doctor"));
+        // The list may still have the refused job of another test.
+        await using var client = new FlameEdgeClient(fleet.Url);
+        await Eventually.HoldsAsync(async () => (await client.ListProblemsAsync(TestContext.Current.CancellationToken)).Count == 0);
         var well = fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"));
         var alone = await fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"), "--controller", "nobody");
         Assert.Equal(ExitCode.TimedOut, alone.Code);

@@ -14,9 +14,10 @@ internal static class JobNotices
         foreach (var record in core.Lives.Values.Select(static life => life.Record))
         {
             // A version that a later run has replaced during its trial is refused too, but is not the newest.
+            // A version without a vote is reported as a problem.
             foreach (var result in record.Results)
             {
-                if (result is { Versions: [{ State: VersionState.Refused } version, ..], Refusal: { } why })
+                if (result is { Versions: [{ State: VersionState.Refused, HasNoVote: false } version, ..], Refusal: { } why })
                 {
                     var run = string.Create(CultureInfo.InvariantCulture, $"{version.Serial} {version.Time?.ToUnixTimeSeconds()}");
                     var text = $"{version.NameIn(record.Job)} has not passed its trial: {why}";

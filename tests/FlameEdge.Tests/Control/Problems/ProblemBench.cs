@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Channels.Presence;
@@ -148,7 +149,7 @@ internal sealed class ProblemBench : IAsyncDisposable
     public async Task<List<Notification>> MessagesAsync(string name = "controller") =>
         [
             .. (await _states[name].ListAsync("notify_queues", Token)).SelectMany(static queue =>
-                System.Text.Json.JsonSerializer.Deserialize(queue.Value, NotifyJson.Default.StoredQueue)?.Messages ?? []
+                JsonSerializer.Deserialize(queue.Value, NotifyJson.Default.StoredQueue)?.Messages ?? []
             ),
         ];
 

@@ -1,3 +1,4 @@
+using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
@@ -13,6 +14,8 @@ namespace FlameEdge.Tests.Control.Problems;
 public sealed class ProblemTests
 {
     private const string Lost = "gw-1: the agent has been lost for 5 min";
+    private const string Blind = """{"model":"models/pumps.onnx","refused":"heat is missing"}""";
+    private const string Seeing = """{"model":"models/pumps.onnx"}""";
 
     [Fact]
     public async Task A_healthy_fleet_with_an_upgrade_has_one_empty_list_for_each_start_and_no_message()
@@ -139,6 +142,49 @@ public sealed class ProblemTests
     }
 
     [Fact]
+    public async Task A_monitor_without_its_model_is_one_problem_also_if_its_report_is_late_after_a_restart()
+    {
+        await using var bench = await StartAsync();
+        await ReportAsync(bench, Blind);
+        await bench.PassAsync(40);
+        Assert.Equal(["unusable-model monitor pumps on gw-1"], bench.Listed);
+
+        await bench.StartAsync();
+        await bench.PassAsync(20);
+        await ReportAsync(bench, Blind);
+        await bench.PassAsync(40);
+        await ReportAsync(bench, Seeing);
+        await bench.PassAsync(10);
+
+        Assert.Equal([0, 1, 1, 0], bench.Lists.Select(static list => list.Count));
+        Assert.Collection(
+            await bench.ToldAsync(),
+            static began => Assert.Matches("^gw-1: monitor pumps: .*heat is missing", began),
+            static ended => Assert.Equal("gw-1: monitor pumps: the fault of its model has ended", ended)
+        );
+    }
+
+    [Fact]
+    public async Task A_short_fault_of_a_monitor_at_its_start_or_a_fault_of_a_stopped_one_sends_no_message()
+    {
+        await using var bench = await StartAsync();
+        await bench.UpAsync("gw-1");
+        await ReportAsync(bench, Blind);
+        await bench.PassAsync(5);
+        await ReportAsync(bench, Seeing);
+        await bench.PassAsync(5);
+        Assert.Equal([0, 1, 0], bench.Lists.Select(static list => list.Count));
+
+        await bench.ShutDownAsync("gw-1");
+        await bench.PassAsync(5);
+        await ReportAsync(bench, Blind);
+        await bench.PassAsync(60);
+
+        Assert.Empty(bench.Listed);
+        Assert.Empty(await bench.ToldAsync());
+    }
+
+    [Fact]
     public async Task A_refused_version_and_changed_labels_are_reported_once_and_are_not_listed()
     {
         await using var bench = await StartAsync();
@@ -236,7 +282,7 @@ public sealed class ProblemTests
     public async Task A_list_that_another_has_replaced_is_published_again_once(string other)
     {
         await using var bench = await StartAsync();
-        var json = System.Text.Encoding.UTF8.GetBytes(other);
+        var json = Encoding.UTF8.GetBytes(other);
 
         await bench.Board.PostAsync(ProblemList.Topic, json, TestContext.Current.CancellationToken);
         await bench.PassAsync(120);
@@ -244,6 +290,9 @@ public sealed class ProblemTests
         Assert.Equal("controller", bench.Lists[^1].Controller);
         Assert.Equal(2, bench.Lists.Count(static list => list.Controller == "controller"));
     }
+
+    private static Task ReportAsync(ProblemBench bench, string json) =>
+        bench.ChangeAsync((core, _) => core.Monitors.Take("gw-1", "pumps", Encoding.UTF8.GetBytes(json)));
 
     private static async Task<ProblemBench> StartAsync()
     {
