@@ -50,6 +50,8 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public void RepeatAlive() => session.RepeatSoon(session.Topics.Alive(session.Agent));
 
+    public Bulletin Read(BulletinTopic topic, byte[] message) => signer.Read(topic, session.Topics.Place(topic), message);
+
     public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken) =>
         session.Short.PublishAsync(
             notices.Select(notice => MqttLink.ToMessage(session.Topics.Notice(notice.Topic), new(notice.Json), !RepeatRequest.Is(notice))),
@@ -97,7 +99,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
             : this.FirstAsync(topic, bound, time, cancellationToken);
 
     /// <summary>Checks the signature of a message and passes the message to the watchers of its topic.</summary>
-    internal void Deliver(BulletinTopic topic, byte[] message) => Deliver(signer.Read(topic, session.Topics.Place(topic), message));
+    internal void Deliver(BulletinTopic topic, byte[] message) => Deliver(Read(topic, message));
 
     /// <summary>Passes a message to the watchers of its topic.</summary>
     internal void Deliver(Bulletin notice)

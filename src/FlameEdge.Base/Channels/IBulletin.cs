@@ -39,6 +39,13 @@ public sealed record Bulletin(BulletinTopic Topic, ReadOnlyMemory<byte> Json)
     /// The result of checking the signature, or null if the notice is unsigned. <see cref="Json"/> does not include the signature.
     /// </summary>
     public NoticeSignature? Signature { get; init; }
+
+    /// <summary>The message as the broker has it, with its signature. The transport keeps that only for a configuration.</summary>
+    internal ReadOnlyMemory<byte> Message
+    {
+        get => field.IsEmpty ? Json : field;
+        init;
+    }
 }
 
 /// <summary>The subject of a notice. All kinds are retained except <c>Event</c>, <c>Metrics</c> and <c>Desired</c>.</summary>

@@ -11,4 +11,7 @@ public sealed record NoticeSignature(string? Signer, long Number, string Hash, s
 {
     /// <summary>The maximum number of bytes that a signature adds to a notice, with the longest possible name.</summary>
     public const int MostBytes = 850;
+
+    /// <summary>The signer of a configuration whose only fault is that the certificate has expired since; otherwise null.</summary>
+    internal string? FormerSigner { get; init; }
 }

@@ -26,28 +26,31 @@ internal static class ConfigTexts
     )
     {
         var notices = await session.ReadAsync([.. FleetReading.Topics, BulletinTopic.AnyOfFleet(BulletinKind.Config)], cancellationToken);
-        var fleet = FleetReading.Of(notices, session.Senders).ToDictionary(agent => agent.Birth.Agent, StringComparer.Ordinal);
-        var names = saved?.Keys ?? fleet.Keys;
+        var fleet = FleetOf(session, notices);
         return
         [
-            .. from name in names
+            .. from name in saved?.Keys ?? fleet.Keys
             where isWanted(name)
             orderby name
-            let agent = fleet.GetValueOrDefault(name)
-            let text = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config))?.Json ?? default
-            let stamp = ConfigStamp.Of(text)
-            let accepted = agent?.State?.Config?.Posted
-            select new PostedConfig(
-                name,
-                ConfigStamp.With(saved?[name] ?? text, null),
-                agent?.IsUp == true && !session.Lost.Contains(name),
-                saved is null ? agent?.State?.Config?.Hash : null
-            )
-            {
-                Stamp = agent?.Birth.Supports.Contains(ConfigRequest.Support) == true ? Math.Max(stamp ?? 0, accepted ?? 0) : null,
-                IsOutdated = saved is null && stamp < accepted,
-            },
+            let text = Of(session, notices, name, fleet.GetValueOrDefault(name))
+            select saved is null ? text : text with { Json = ConfigStamp.With(saved[name], null), Hash = null, IsOutdated = false },
         ];
+    }
+
+    /// <summary>Reads the posted configuration for each name, also if no agent of that name has announced itself.</summary>
+    public static async Task<IReadOnlyList<PostedConfig>> ReadNamedAsync(
+        OperatorSession session,
+        IReadOnlyList<string> names,
+        CancellationToken cancellationToken
+    )
+    {
+        BulletinKind[] kinds = [BulletinKind.Config, BulletinKind.Birth, BulletinKind.State, BulletinKind.Alive];
+        var topics = names.SelectMany(name => kinds.Select(kind => BulletinTopic.OfFleet(new AgentId(name), kind)));
+
+        // With a wildcard, the read also asks the controller which agents are lost.
+        var notices = await session.ReadAsync([.. topics, BulletinTopic.AnyOfFleet(BulletinKind.Alive)], cancellationToken);
+        var fleet = FleetOf(session, notices);
+        return [.. names.Select(name => Of(session, notices, name, fleet.GetValueOrDefault(name)))];
     }
 
     /// <summary>Asks the agents for the texts that the broker has lost. The text of an agent that does not answer stays lost.</summary>
@@ -81,7 +84,15 @@ internal static class ConfigTexts
         return
         [
             .. texts.Select(text =>
-                answers.TryGetValue(text.Agent, out var json) ? text with { Json = json, Hash = null, IsOutdated = false } : text
+                answers.TryGetValue(text.Agent, out var json)
+                    ? text with
+                    {
+                        Json = json,
+                        Hash = null,
+                        IsOutdated = false,
+                        Signature = null,
+                    }
+                    : text
             ),
         ];
     }
@@ -116,6 +127,39 @@ internal static class ConfigTexts
                 exception
             );
         }
+    }
+
+    private static Dictionary<string, AgentReading> FleetOf(
+        OperatorSession session,
+        IReadOnlyDictionary<BulletinTopic, Bulletin> notices
+    ) => FleetReading.Of(notices, session.Senders).ToDictionary(agent => agent.Birth.Agent, StringComparer.Ordinal);
+
+    private static PostedConfig Of(
+        OperatorSession session,
+        IReadOnlyDictionary<BulletinTopic, Bulletin> notices,
+        string name,
+        AgentReading? agent
+    )
+    {
+        var posted = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config));
+        var birth = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Birth));
+        var text = posted?.Json ?? default;
+        var stamp = ConfigStamp.Of(text);
+        var accepted = agent?.State?.Config?.Posted;
+        return new(name, ConfigStamp.With(text, null), agent?.IsUp == true && !session.Lost.Contains(name), agent?.State?.Config?.Hash)
+        {
+            Stamp = agent?.Birth.Supports.Contains(ConfigRequest.Support) == true ? Math.Max(stamp ?? 0, accepted ?? 0) : null,
+            IsOutdated = stamp < accepted,
+            Signature = posted?.Signature,
+            IsAnnounced = agent is not null,
+            IsNoAgent =
+                agent is null
+                && (
+                    !session.Senders.MayWork(name)
+                    || name == session.Controller.Value
+                    || (birth is not null && FleetJson.Read(birth.Json.Span, FleetJson.Default.ControllerBirth) is not null)
+                ),
+        };
     }
 
     // The request is repeated, because an answer may come before the subscription is active.

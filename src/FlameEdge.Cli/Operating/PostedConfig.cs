@@ -1,4 +1,6 @@
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
@@ -14,6 +16,15 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
     /// <summary>The highest <see cref="ConfigStamp"/> of the broker and the agent; null for an agent that reads none.</summary>
     public long? Stamp { get; init; }
 
+    /// <summary>The signature of the broker's text; null for none.</summary>
+    public NoticeSignature? Signature { get; init; }
+
+    /// <summary>True if the broker has the agent's birth message.</summary>
+    public bool IsAnnounced { get; init; }
+
+    /// <summary>True if the name belongs to a controller or an operator.</summary>
+    public bool IsNoAgent { get; init; }
+
     /// <summary>True if the agent has refused the broker's text as an older one.</summary>
     public bool IsOutdated { get; init; }
 
@@ -23,6 +34,14 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
     /// <summary>A changed text with the next number, if the agent reads one.</summary>
     public byte[] Stamped(byte[] json, DateTimeOffset now) =>
         Stamp is { } last ? ConfigStamp.With(json, Math.Max(last + 1, now.ToUnixTimeSeconds())) : json;
+
+    /// <summary>Why the policy doubts that an operator has written this text; null if it does not.</summary>
+    /// <remarks>A text outlives certificates, so the certificate must have been valid only when it signed.</remarks>
+    public string? SignatureFault(SenderRules senders) =>
+        !senders.RequireSigned ? null
+        : (Signature?.Signer ?? Signature?.FormerSigner) is not { } signer ? Signature?.Fault ?? "it has no operator's signature"
+        : senders.MayOperate(signer) ? null
+        : $"it is signed by '{signer}', which is not an operator in the policy";
 
     /// <summary>Returns the text, unless the agent uses a configuration that the broker no longer has.</summary>
     /// <exception cref="TopologyException">The broker has lost the agent's configuration.</exception>

@@ -2,11 +2,10 @@ using System.CommandLine;
 using System.IO.Enumeration;
 using System.Text;
 using FlameEdge.Agent;
-using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
-using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -31,6 +30,12 @@ internal static class FleetConfigVerb
             Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker",
             HelpName = "FILE",
         };
+        var like = new Option<string?>("--like")
+        {
+            Description =
+                "start from the configuration of this gateway, which may be retired; AGENTS may name a gateway that is not there yet",
+            HelpName = "AGENT",
+        };
         var verb = new Command("config", "Show the configuration that was posted for agents, or change some of its keys.")
         {
             pattern,
@@ -38,51 +43,119 @@ internal static class FleetConfigVerb
             remove,
             replace,
             from,
+            like,
         };
         var asking = new OperatorArguments(verb);
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
                 var change = ConfigChange.Of(parsed.GetValue(set) ?? [], parsed.GetValue(remove) ?? []);
+                var wanted = parsed.GetValue(pattern)!; // The argument is required.
                 var isNew = parsed.GetValue(replace);
-                var output = parsed.InvocationConfiguration.Output;
+                var model = parsed.GetValue(like);
+                if (model is not null && (isNew || parsed.GetValue(from) is not null))
+                {
+                    throw new TopologyException("--like, --from and --replace each choose the text to start from; give only one of them");
+                }
+
+                var streams = parsed.InvocationConfiguration;
+                var timeout = asking.Timeout(parsed);
                 var saved = parsed.GetValue(from) is { } file ? ConfigTexts.Read(file) : null;
+                var isShown = change.IsEmpty && !isNew && saved is null && model is null;
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                 var texts = await ConfigTexts.ReadAsync(
                     session,
-                    name => FileSystemName.MatchesSimpleExpression(parsed.GetValue(pattern), name, ignoreCase: false),
+                    name => FileSystemName.MatchesSimpleExpression(wanted, name, ignoreCase: false),
                     saved,
                     cancellationToken
                 );
                 if (texts.Count == 0)
                 {
-                    throw new TopologyException(
-                        $"no agent at this broker is named '{parsed.GetValue(pattern)}'; `flame-edge fleet list` shows those that have announced themselves"
-                    );
+                    var absent = saved is null ? await AbsentAsync(session, wanted, isShown, model is not null, cancellationToken) : null;
+                    texts = [absent ?? throw NoSuchAgent(wanted)];
                 }
 
-                texts = await ConfigTexts.CompleteAsync(session, texts, asking.Timeout(parsed), cancellationToken);
-                if (change.IsEmpty && !isNew && saved is null)
+                var copied = model is null ? null : await LikeAsync(session, model, timeout, streams.Error, cancellationToken);
+                texts = await ConfigTexts.CompleteAsync(session, texts, timeout, cancellationToken);
+                if (isShown)
                 {
-                    Show(output, texts, asking.IsJson(parsed));
+                    Show(streams.Output, texts, asking.IsJson(parsed));
 
                     // A file that lacks a text must not look complete.
                     texts.FirstOrDefault(static text => text.IsLost)?.RequireWhole();
                     return ExitCode.Ok;
                 }
 
-                var changed = await PostChangesAsync(session, texts, change, isNew, cancellationToken);
-                return await ReportAsync(
-                    session,
-                    texts,
-                    changed,
-                    asking.Timeout(parsed),
-                    parsed.InvocationConfiguration,
-                    cancellationToken
-                );
+                var changed = await ConfigPosting.PostAsync(session, texts, change, StartOf, cancellationToken);
+                return await ConfigPosting.ReportAsync(session, texts, changed, timeout, streams, cancellationToken);
+
+                ReadOnlyMemory<byte> StartOf(PostedConfig text) => copied?.Json ?? (isNew ? default : text.RequireWhole());
             }
         );
         return verb;
+    }
+
+    private static TopologyException NoSuchAgent(string name) =>
+        new($"no agent at this broker is named '{name}'; `flame-edge fleet list` shows those that have announced themselves");
+
+    // A gateway that has not announced itself may have a text that waits for it, or one that the controller keeps.
+    private static async Task<PostedConfig?> AbsentAsync(
+        OperatorSession session,
+        string name,
+        bool isShown,
+        bool mayBeNew,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !SafeName.IsSafe(name)
+            || await ConfigTexts.ReadNamedAsync(session, [name], cancellationToken) is not [{ IsNoAgent: false } text]
+        )
+        {
+            return null;
+        }
+
+        return mayBeNew || !text.Json.IsEmpty ? text
+            : isShown ? await (await RetiredTexts.OpenAsync(session, cancellationToken)).FindAsync(text, cancellationToken)
+            : null;
+    }
+
+    private static async Task<PostedConfig> LikeAsync(
+        OperatorSession session,
+        string name,
+        TimeSpan timeout,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !SafeName.IsSafe(name)
+            || await ConfigTexts.ReadNamedAsync(session, [name], cancellationToken) is not [{ IsNoAgent: false } text]
+        )
+        {
+            throw NoSuchAgent(name);
+        }
+
+        text = (await ConfigTexts.CompleteAsync(session, [text], timeout, cancellationToken))[0];
+        if (text.RequireWhole().IsEmpty)
+        {
+            var retired = await RetiredTexts.OpenAsync(session, cancellationToken);
+            text = await retired.FindAsync(text, cancellationToken)
+                ?? throw new TopologyException(
+                    $"--like {name}: no configuration is posted for it, and {retired.WhyNone}; nothing was posted. "
+                        + "A gateway's own agent.json is not copied"
+                );
+        }
+
+        text.RequireObject();
+        if (text.SignatureFault(session.Senders) is { } fault)
+        {
+            await error.WriteLineAsync(
+                $"warning: you sign the configuration of {name}, although {fault}. Check it with `flame-edge fleet config {name}`"
+            );
+        }
+
+        return text;
     }
 
     private static Option<string[]> SetOption() =>
@@ -93,35 +166,6 @@ internal static class FleetConfigVerb
                 + "write lists and mappings as JSON; can be given several times",
             HelpName = "KEY=VALUE",
         };
-
-    private static async Task<Dictionary<string, byte[]>> PostChangesAsync(
-        OperatorSession session,
-        IReadOnlyList<PostedConfig> texts,
-        ConfigChange change,
-        bool isNew,
-        CancellationToken cancellationToken
-    )
-    {
-        // Build all texts before publishing the first, because a partial change is hard to notice.
-        var changed = texts.ToDictionary(
-            text => text.Agent,
-            text => text.Stamped(change.Apply(isNew ? default : text.RequireWhole(), text.Agent), TimeProvider.System.GetUtcNow()),
-            StringComparer.Ordinal
-        );
-        if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })
-        {
-            throw new TopologyException(
-                $"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, which no agent reads; nothing was posted"
-            );
-        }
-
-        foreach (var (agent, json) in changed)
-        {
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config), json, cancellationToken);
-        }
-
-        return changed;
-    }
 
     private static void Show(TextWriter output, IReadOnlyList<PostedConfig> texts, bool isJson)
     {
@@ -138,56 +182,5 @@ internal static class FleetConfigVerb
         {
             output.WriteLine($"{text.Agent}: {(text.Json.IsEmpty ? "nothing is posted" : Encoding.UTF8.GetString(text.Json.Span))}");
         }
-    }
-
-    private static async Task<int> ReportAsync(
-        OperatorSession session,
-        IReadOnlyList<PostedConfig> texts,
-        Dictionary<string, byte[]> changed,
-        TimeSpan patience,
-        InvocationConfiguration streams,
-        CancellationToken cancellationToken
-    )
-    {
-        var output = streams.Output;
-        var present = texts.Where(text => text.IsUp).ToDictionary(text => text.Agent, text => changed[text.Agent], StringComparer.Ordinal);
-        var answers = present.Count == 0 ? null : await ConfigAnswers.ReadAsync(session, present, patience, cancellationToken);
-        var code = ExitCode.Ok;
-        foreach (var agent in texts.Select(text => text.Agent))
-        {
-            if (!present.ContainsKey(agent))
-            {
-                output.WriteLine($"{agent}: posted; it is offline and reads the text when it is back");
-            }
-            else if (answers?.GetValueOrDefault(agent) is not { } report)
-            {
-                output.WriteLine(
-                    $"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; "
-                        + $"`flame-edge fleet show {agent}` shows which configuration it uses"
-                );
-                if (code == ExitCode.Ok)
-                {
-                    code = ExitCode.TimedOut;
-                }
-            }
-            else if (report.Refused.Count > 0)
-            {
-                output.WriteLine($"{agent}: refuses {string.Join("; ", report.Refused.Select(key => $"{key.Key}: {key.Why}"))}");
-                code = ExitCode.BadJob;
-            }
-            else
-            {
-                output.WriteLine(
-                    $"{agent}: in force{(report.NeedsRestart.Count > 0 ? $"; after its next start: {string.Join(", ", report.NeedsRestart)}" : string.Empty)}"
-                );
-            }
-        }
-
-        foreach (var text in texts)
-        {
-            RemovedItems.Warn(text, changed[text.Agent], answers?.GetValueOrDefault(text.Agent), streams.Error);
-        }
-
-        return code;
     }
 }

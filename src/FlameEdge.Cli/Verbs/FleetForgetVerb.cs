@@ -17,7 +17,7 @@ internal static class FleetForgetVerb
     public static Command Create()
     {
         var name = new Argument<string>("AGENT") { Description = "name of the agent" };
-        var undo = new Option<bool>("--undo") { Description = "take the gateway back" };
+        var undo = new Option<bool>("--undo") { Description = "take the gateway back, with its configuration" };
         var folder = new Option<string?>("--folder")
         {
             Description = "folder of the certificate authority; the command sets the gateway's certificate aside there and deletes its key",
@@ -68,11 +68,13 @@ internal static class FleetForgetVerb
                 var authority = parsed.GetValue(folder) is { } path ? PrivateAuthority.Open(path, TimeProvider.System) : null;
                 await using (var session = await asking.ConnectAsync(parsed, cancellationToken))
                 {
-                    await UpdateControllersAsync(session, agent, isBack, cancellationToken);
-                    output.WriteLine(
-                        isBack
-                            ? $"controller '{session.Controller}' takes {agent} back"
-                            : $"controller '{session.Controller}' gives {agent} no more work, and deletes its retained messages"
+                    await RetireOrTakeBackAsync(
+                        session,
+                        agent,
+                        isBack,
+                        asking.Timeout(parsed),
+                        parsed.InvocationConfiguration,
+                        cancellationToken
                     );
                 }
 
@@ -92,10 +94,12 @@ internal static class FleetForgetVerb
         return verb;
     }
 
-    private static async Task UpdateControllersAsync(
+    private static async Task RetireOrTakeBackAsync(
         OperatorSession session,
         string agent,
         bool isBack,
+        TimeSpan timeout,
+        InvocationConfiguration streams,
         CancellationToken cancellationToken
     )
     {
@@ -107,7 +111,9 @@ internal static class FleetForgetVerb
         }
 
         var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);
-        configs.Require(agent);
+        var handover = await ConfigHandover.OpenAsync(session, timeout, streams, cancellationToken);
+        await handover.RequireAsync(configs, agent, cancellationToken);
+        var text = isBack ? null : await handover.ReadAsync(agent, cancellationToken);
         await configs.ChangeAsync(
             config =>
                 config with
@@ -122,6 +128,12 @@ internal static class FleetForgetVerb
                 },
             cancellationToken
         );
+        streams.Output.WriteLine(
+            isBack
+                ? $"controller '{session.Controller}' takes {agent} back"
+                : $"controller '{session.Controller}' gives {agent} no more work, and deletes its retained messages"
+        );
+        await (text is null ? handover.ReportReturnAsync(agent, cancellationToken) : handover.ReportKeptAsync(text, cancellationToken));
     }
 
     private static async Task<int> TakeRightsAsync(

@@ -17,7 +17,11 @@ internal static class FleetReplaceVerb
         {
             Description = "the gateway that takes its place; run this command before its agent starts for the first time",
         };
-        var verb = new Command("replace", "Give the work of a gateway to another gateway, and retire the former one.") { former, agent };
+        var verb = new Command("replace", "Give the work and the configuration of a gateway to another one, and retire the former.")
+        {
+            former,
+            agent,
+        };
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(
             async (parsed, cancellationToken) =>
@@ -30,13 +34,22 @@ internal static class FleetReplaceVerb
                 }
 
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                if (!session.Senders.MayWork(next) || next == session.Controller.Value)
+                var handover = await ConfigHandover.OpenAsync(
+                    session,
+                    asking.Timeout(parsed),
+                    parsed.InvocationConfiguration,
+                    cancellationToken
+                );
+                var heir = (await ConfigTexts.ReadNamedAsync(session, [next], cancellationToken))[0];
+                if (heir.IsNoAgent)
                 {
                     throw new TopologyException($"'{next}' is a controller or an operator, which cannot do a gateway's work");
                 }
 
                 var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);
-                configs.Require(old);
+                await handover.RequireAsync(configs, old, cancellationToken);
+                var text = await handover.ReadAsync(old, cancellationToken);
+                var copy = await handover.CopyAsync(text, heir, cancellationToken);
                 await configs.ChangeAsync(
                     config =>
                         config with
@@ -64,8 +77,10 @@ internal static class FleetReplaceVerb
                     cancellationToken
                 );
                 parsed.InvocationConfiguration.Output.WriteLine(
-                    $"{next} replaces {old}, which gets no more work. Its certificate and rights stay until `flame-edge fleet forget {old}` takes them away"
+                    $"{next} replaces {old}, which gets no more work. "
+                        + $"Its certificate and rights stay until `flame-edge fleet forget {old}` takes them away"
                 );
+                await handover.ReportCopyAsync(text, heir, copy, cancellationToken);
                 return ExitCode.Ok;
             }
         );

@@ -23,6 +23,9 @@ public sealed record ControllerBirth
     /// <summary>Program and version.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Abilities that older controllers lack: <c>retired-config</c>. Missing before 0.5.0.</summary>
+    public IReadOnlyList<string>? Supports { get; init; }
+
     /// <summary>The status of its webhook. Missing without <c>--notify-file</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 }

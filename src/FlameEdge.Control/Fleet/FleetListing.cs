@@ -20,6 +20,9 @@ public sealed record FleetListing
     /// <summary>Agents that get no new work.</summary>
     public IReadOnlyList<string>? Drained { get; init; }
 
+    /// <summary>The answer to the question <c>retired-config</c>, on the first page. Missing otherwise.</summary>
+    public RetiredConfig? Retired { get; init; }
+
     /// <summary>Splits all names into pages. Returns one empty page if there are no names.</summary>
     public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs) =>
         Pages(agents, jobs, static _ => false);

@@ -11,6 +11,9 @@ internal interface IRepairingBulletin
     /// <summary>Publishes this program's life sign again.</summary>
     void RepeatAlive();
 
+    /// <summary>Checks and removes the signature of a message that was on this topic.</summary>
+    Bulletin Read(BulletinTopic topic, byte[] message);
+
     /// <summary>
     /// Publishes on the topics of agents, once. A refusal disturbs no other message. All but a <see cref="RepeatRequest"/> are retained.
     /// </summary>

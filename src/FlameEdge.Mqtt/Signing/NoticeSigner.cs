@@ -76,9 +76,11 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             return new(topic, message);
         }
 
+        var isConfig = topic.Kind == BulletinKind.Config;
+        var notice = new Bulletin(topic, body) { Message = isConfig ? message : default };
         if (Authorities() is not { } trusted)
         {
-            return new(topic, body);
+            return notice;
         }
 
         string? signer = null;
@@ -88,14 +90,18 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             Report(place, fault);
         }
 
-        return new(topic, body)
+        return notice with
         {
             Signature = new(
                 fault is null ? signer : null,
                 signature?.Header.Number ?? 0,
                 Convert.ToHexStringLower(SHA256.HashData(message)),
                 fault
-            ),
+            )
+            {
+                // The name is known only if the signature fits the text.
+                FormerSigner = isConfig && fault is not null && signer is not null && WasIssued(signature, trusted) ? signer : null,
+            },
         };
     }
 
@@ -150,6 +156,25 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
 
     /// <inheritdoc/>
     public void Dispose() => _own?.Dispose();
+
+    // A number is the time of its signature.
+    private bool WasIssued(SignedMember? signature, X509Certificate2Collection trusted)
+    {
+        if (signature?.Header is not { X5c: [{ } text], Number: var number } || number > time.GetUtcNow().ToUnixTimeMilliseconds())
+        {
+            return false;
+        }
+
+        try
+        {
+            using var certificate = X509CertificateLoader.LoadCertificate(Convert.FromBase64String(text));
+            return FleetCertificates.IsIssued(certificate, trusted, DateTimeOffset.FromUnixTimeMilliseconds(number));
+        }
+        catch (CryptographicException)
+        {
+            return false;
+        }
+    }
 
     private void Report(string place, string fault)
     {

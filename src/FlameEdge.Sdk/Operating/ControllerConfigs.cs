@@ -76,11 +76,14 @@ internal sealed class ControllerConfigs
         (notices.TryGetValue(topic, out var notice) ? FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig) : null)
         ?? new() { Draining = [.. session.Drained.Order(StringComparer.Ordinal)] };
 
+    /// <summary>True for the name of an announced agent, or of one that the configurations list as retired.</summary>
+    public bool Knows(string agent) => Agents.Contains(agent) || _known.Values.Any(config => config.Forgotten?.ContainsKey(agent) == true);
+
     /// <summary>Rejects a name that belongs neither to an announced agent nor to a retired one.</summary>
     /// <exception cref="TopologyException">There is no such agent.</exception>
     public void Require(string agent)
     {
-        if (!Agents.Contains(agent) && !_known.Values.Any(config => config.Forgotten?.ContainsKey(agent) == true))
+        if (!Knows(agent))
         {
             var nearest = NearestName.Of(agent, Agents) is { } near ? $" (did you mean '{near}'?)" : "";
             throw new TopologyException(

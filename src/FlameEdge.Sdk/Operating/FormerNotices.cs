@@ -23,14 +23,15 @@ internal static class FormerNotices
     // An agent has 32 monitors at most, and each may just have changed its prefix.
     private const int MaxPrefixes = 64;
 
-    /// <summary>Clears all retained messages of the agent.</summary>
+    /// <summary>Clears all retained messages of the agent but its configuration, which the controller must store first.</summary>
     /// <param name="session">A connection of a controller.</param>
     /// <param name="prefix">The first level of every topic.</param>
     /// <param name="agent">The retired agent.</param>
     public static async Task TakeDownAsync(MqttSession session, string prefix, AgentId agent, CancellationToken cancellationToken)
     {
         string[] filters = [$"{prefix}/fleet/{agent}/+", $"{prefix}/here/+/+/+/{agent}/+", $"{prefix}/job/+/{agent}/+"];
-        var notices = await FindAsync(session, filters, static _ => true, cancellationToken);
+        var config = session.Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.Config));
+        var notices = await FindAsync(session, filters, message => message.Topic != config, cancellationToken);
 
         // Some brokers send no retained messages for a wildcard, so known topics are cleared by name.
         await ClearAsync(session, notices.Union([session.Topics.Alive(agent)]), cancellationToken);

@@ -217,6 +217,24 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         throw NoAnswer(string.Empty);
     }
 
+    /// <summary>Asks the controller what it keeps of an agent's configuration. Returns null if no fitting answer comes in time.</summary>
+    /// <param name="isRetired">The condition that the controller must report for the agent; null for any.</param>
+    public async Task<RetiredConfig?> AskForConfigAsync(string agent, bool? isRetired, CancellationToken cancellationToken)
+    {
+        var json = FleetJson.Write(new FleetQuestion { Ask = RetiredConfig.Question, Agent = agent }, FleetJson.Default.FleetQuestion);
+        var answers = BulletinTopic.OfFleet(Controller, BulletinKind.Event);
+        RetiredConfig? answer = null;
+        bool IsAnswer(Bulletin notice)
+        {
+            answer = FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing)?.Retired;
+            return answer?.Agent == agent && answer.IsRetired == (isRetired ?? answer.IsRetired);
+        }
+
+        return await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsAnswer, static () => 0, cancellationToken)
+            ? answer
+            : null;
+    }
+
     public ValueTask DisposeAsync() => session.DisposeAsync();
 
     private JobFailedException NoAnswer(string furtherCheck) =>

@@ -60,6 +60,38 @@ public sealed class NoticeSignerTests : IDisposable
     }
 
     [Fact]
+    public void A_configuration_has_a_former_signer_only_if_expiry_is_its_one_fault()
+    {
+        const string place = "fleet/press-1/config";
+        var credentials = new Credentials(_identities.OptionsOf(null, 1), TimeProvider.System);
+        _identities.Issue("desk");
+        using var desk = new NoticeSigner(
+            new(_identities.OptionsOf("desk", 1), TimeProvider.System),
+            TimeProvider.System,
+            NullLogger.Instance
+        );
+        using var later = new NoticeSigner(credentials, new VirtualClock(TimeProvider.System.GetUtcNow().AddYears(3)), NullLogger.Instance);
+        using var strangers = new TestIdentities();
+        strangers.Issue("desk");
+        using var stranger = new NoticeSigner(
+            new(strangers.OptionsOf("desk", 1), TimeProvider.System),
+            TimeProvider.System,
+            NullLogger.Instance
+        );
+        var message = desk.Sign(place, "{}"u8)!;
+
+        Assert.Equal((null, "desk"), SignersOf(message));
+        Assert.Equal((null, null), SignersOf(desk.Sign("fleet/press-2/config", "{}"u8)!));
+        Assert.Equal((null, null), SignersOf(stranger.Sign(place, "{}"u8)!));
+
+        (string?, string?) SignersOf(byte[] signed)
+        {
+            var signature = later.Read(BulletinTopic.OfFleet(new("press-1"), BulletinKind.Config), place, signed).Signature!;
+            return (signature.Signer, signature.FormerSigner);
+        }
+    }
+
+    [Fact]
     public void A_certificate_that_has_expired_or_belongs_to_a_broker_signs_nothing()
     {
         PrivateAuthority.Open(Path.GetDirectoryName(_identities.CaFile)!, TestIdentities.Past).Issue(new IdentityRequest("old"));

@@ -99,6 +99,8 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
         }
     }
 
+    public Bulletin Read(BulletinTopic topic, byte[] message) => new(topic, message);
+
     public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken)
     {
         notices.Where(_ => IsConnected).ToList().ForEach(Publish);

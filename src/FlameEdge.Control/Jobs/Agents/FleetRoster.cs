@@ -7,11 +7,19 @@ namespace FlameEdge.Control.Jobs.Agents;
 /// <summary>The agents that operators have drained, replaced or retired.</summary>
 internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs, FolderRemovals removals)
 {
+    // Tools repeat a question that is dropped.
+    private const int MaxQuestions = 64;
     private readonly HashSet<string> _drained = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _replaced = new(StringComparer.Ordinal);
 
     /// <summary>The agents that were retired.</summary>
     public RetiredAgents Retired { get; } = new();
+
+    /// <summary>The configurations of the retired agents.</summary>
+    public KeptConfigs Configs { get; } = new();
+
+    /// <summary>The agents whose configuration a tool has asked for, oldest first.</summary>
+    public List<string> Questions { get; } = [];
 
     /// <summary>The agents that get no new work, also those that have not connected yet.</summary>
     public IReadOnlySet<string> Drained => _drained;
@@ -21,6 +29,7 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
     {
         _drained.UnionWith(memory.Draining);
         Retired.Load(memory.Forgotten ?? []);
+        Configs.Load(memory);
         foreach (var (former, agent) in memory.Replaced ?? new Dictionary<string, string>())
         {
             _replaced[former] = agent;
@@ -29,11 +38,22 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
 
     /// <summary>Returns the roster in the form in which it is stored.</summary>
     public ControllerMemory ToMemory(long epoch) =>
-        new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
+        Configs.AddTo(
+            new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
+            {
+                Forgotten = Retired.Names.Count > 0 ? [.. Retired.Names] : null,
+                Replaced = _replaced.Count > 0 ? _replaced : null,
+            }
+        );
+
+    /// <summary>Notes a question for an agent's configuration.</summary>
+    public void Ask(string agent)
+    {
+        if (Questions.Count < MaxQuestions && !Questions.Contains(agent))
         {
-            Forgotten = Retired.Names.Count > 0 ? [.. Retired.Names] : null,
-            Replaced = _replaced.Count > 0 ? _replaced : null,
-        };
+            Questions.Add(agent);
+        }
+    }
 
     /// <summary>Sets the agents that get no new work.</summary>
     public void Drain(IEnumerable<string> agents)
@@ -50,6 +70,8 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
             _replaced[former] = agent;
             _replaced.Remove(agent);
             Retired.Remove(agent);
+            Configs.Heirs.Remove(agent);
+            Configs.Heirs[former] = agent;
             removals.Rename(former, agent);
             foreach (var life in jobs.Values.Where(life => !life.IsOver))
             {
@@ -83,6 +105,7 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
             if (!isRetired)
             {
                 Retired.Remove(name);
+                Configs.Heirs.Remove(name);
                 removals.KeepOn(name, jobs.Values.Select(static life => life.Record));
             }
             else if (Retired.Add(name, now.Own))

@@ -13,10 +13,17 @@ internal sealed class RetiredAgents
     private readonly SortedSet<string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TimeSpan> _due = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TimeSpan> _cleared = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _new = new(StringComparer.Ordinal);
 
     public IReadOnlyCollection<string> Names => _names;
 
     public bool Contains(string name) => _names.Contains(name);
+
+    /// <summary>True from an agent's retirement until the controller first looks for its configuration.</summary>
+    public bool IsNew(string name) => _new.Contains(name);
+
+    /// <summary>Notes that the controller looks for an agent's configuration. Returns true at the first time.</summary>
+    public bool TakeFirstLook(string name) => _new.Remove(name);
 
     /// <summary>Restores the stored names.</summary>
     public void Load(IEnumerable<string> stored) => _names.UnionWith(stored);
@@ -25,13 +32,14 @@ internal sealed class RetiredAgents
     public bool Add(string name, TimeSpan now)
     {
         _due[name] = now + s_notice;
-        return _names.Add(name);
+        return _names.Add(name) && _new.Add(name);
     }
 
     /// <summary>Undoes the retirement of an agent.</summary>
     public void Remove(string name)
     {
         _names.Remove(name);
+        _new.Remove(name);
         _due.Remove(name);
     }
 

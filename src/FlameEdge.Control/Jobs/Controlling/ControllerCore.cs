@@ -194,6 +194,7 @@ internal sealed class ControllerCore
         _jobs
             .Values.SelectMany(static life => life.Record.Content())
             .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
+            .Concat(Roster.Configs.All.Select(static config => config.Hash))
             .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The jobs and workers that each agent should run. Agents without work are left out.</summary>
@@ -298,6 +299,7 @@ internal sealed class ControllerCore
             }
         }
 
+        Roster.Configs.Store(effects);
         foreach (var name in Retired.TakeDue(now.Own, effects))
         {
             Fleet.Remove(name);

@@ -4,6 +4,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Listening;
 using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Control.Jobs.Problems;
+using FlameEdge.Control.Jobs.Retiring;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Diagnostics;
@@ -28,6 +29,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private readonly IChannelBackend _channels;
     private readonly StandbyService _standbys;
     private readonly ProblemPoster _problems;
+    private readonly Retirements _retirements;
     private bool _mustClaimAgain;
     private IReadOnlyList<WebhookReport>? _postedWebhooks;
 
@@ -41,6 +43,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _problems = new(parts);
         _listener = new(parts, _work);
         _retained = _listener.Retained;
+        _retirements = new(parts, _work, _retained, _standbys.Copies);
         _metrics = new(parts.Options.MeasuredAgents, parts.Inbox.Wake);
     }
 
@@ -212,11 +215,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
 
         effects.Notices.ForEach(notice => _parts.Outbox.Post(notice.Topic, notice.Json));
         effects.Warnings.ForEach(_parts.Log.LogWarning);
-        foreach (var name in effects.Retired)
-        {
-            _work.Start($"what '{name}' has left", token => _retained.TakeDownAsync(new AgentId(name), _parts.TakeDownAsync, token));
-        }
-
+        _retirements.Follow(effects);
         _listener.Follow(effects);
         await _content.FollowAsync(effects, _standbys.Copies.Kept, cancellationToken);
     }

@@ -55,6 +55,7 @@ internal sealed record ControllerParts(
             Epoch = Core.Epoch,
             Session = Options.Session,
             Version = Options.Version,
+            Supports = [RetiredConfig.Question],
         };
 
     /// <summary>One of the controller's own topics.</summary>

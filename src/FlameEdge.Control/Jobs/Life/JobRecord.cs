@@ -261,6 +261,12 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     /// <summary>Maps each replaced agent to its replacement; null for none.</summary>
     public IReadOnlyDictionary<string, string>? Replaced { get; init; }
 
+    /// <summary>The configurations of retired agents, oldest first; null for none.</summary>
+    public IReadOnlyList<Agents.KeptConfig>? KeptConfigs { get; init; }
+
+    /// <summary>The replacements that may still need the former agent's configuration, by that agent's name; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? ConfigHeirs { get; init; }
+
     /// <summary>The highest number of the signed requests of each operator; null for none.</summary>
     public IReadOnlyDictionary<string, long>? Numbers { get; init; }
 

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Listening;
 
@@ -12,8 +13,30 @@ internal sealed class ListingReplies(ControllerParts parts)
     private TimeSpan _repliedAt = -s_pause;
     private bool _isAsked;
 
+    /// <summary>Posts the listing.</summary>
+    /// <param name="retired">The answer that the first page carries; null for none.</param>
+    public static void Post(ControllerParts parts, TimeSpan now, RetiredConfig? retired)
+    {
+        var core = parts.Core;
+        var agents = core.Fleet.Agents.Where(agent => agent.Birth is not null).Select(agent => agent.Name).Union(core.Roster.Drained);
+        foreach (var (index, page) in FleetListing.Pages(agents, core.Lives.Keys, name => core.Fleet.Find(name)?.LostSince <= now).Index())
+        {
+            var drained = page.Agents.Where(core.Roster.Drained.Contains).ToList();
+            var whole = page with { Drained = drained.Count > 0 ? drained : null, Retired = index == 0 ? retired : null };
+            parts.Outbox.Post(parts.OwnTopic(BulletinKind.Event), FleetJson.Write(whole, FleetJson.Default.FleetListing));
+        }
+    }
+
     /// <summary>Handles an event, which may be a request for the listing.</summary>
-    public void Take(ReadOnlySpan<byte> json) => _isAsked |= FleetJson.Read(json, FleetJson.Default.FleetQuestion) is { Ask: "listing" };
+    public void Take(ReadOnlySpan<byte> json)
+    {
+        var question = FleetJson.Read(json, FleetJson.Default.FleetQuestion);
+        _isAsked |= question is { Ask: "listing" };
+        if (question is { Ask: RetiredConfig.Question, Agent: { } agent } && SafeName.IsSafe(agent))
+        {
+            parts.Core.Roster.Ask(agent);
+        }
+    }
 
     /// <summary>Replies if asked, or asks for another review after the pause.</summary>
     public void Reply(Effects effects)
@@ -32,13 +55,6 @@ internal sealed class ListingReplies(ControllerParts parts)
 
         _isAsked = false;
         _repliedAt = now;
-        var core = parts.Core;
-        var agents = core.Fleet.Agents.Where(agent => agent.Birth is not null).Select(agent => agent.Name).Union(core.Roster.Drained);
-        foreach (var page in FleetListing.Pages(agents, core.Lives.Keys, name => core.Fleet.Find(name)?.LostSince <= now))
-        {
-            var drained = page.Agents.Where(core.Roster.Drained.Contains).ToList();
-            var json = FleetJson.Write(page with { Drained = drained.Count > 0 ? drained : null }, FleetJson.Default.FleetListing);
-            parts.Outbox.Post(parts.OwnTopic(BulletinKind.Event), json);
-        }
+        Post(parts, now, retired: null);
     }
 }

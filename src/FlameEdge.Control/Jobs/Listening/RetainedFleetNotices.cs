@@ -72,18 +72,29 @@ internal sealed partial class RetainedFleetNotices(IBulletin bulletin, Func<Bull
         }
     }
 
-    /// <summary>Deletes the retained messages of a retired agent.</summary>
-    /// <param name="more">Deletes the agent's other retained data; null if there is none.</param>
-    public async Task TakeDownAsync(AgentId agent, Func<AgentId, CancellationToken, Task>? more, CancellationToken cancellationToken)
+    /// <summary>Deletes the task, the birth message and the state of a retired agent.</summary>
+    public async Task ClearAsync(AgentId agent, CancellationToken cancellationToken)
     {
         try
         {
-            foreach (var kind in new[] { BulletinKind.Task, BulletinKind.Config, BulletinKind.Birth, BulletinKind.State })
+            foreach (var kind in new[] { BulletinKind.Task, BulletinKind.Birth, BulletinKind.State })
             {
                 await bulletin.ClearAsync(BulletinTopic.OfFleet(agent, kind), cancellationToken);
             }
+        }
+        catch (ChannelException exception)
+        {
+            LogNotTakenDown(agent.Value, exception.Message);
+        }
+    }
 
-            await (more?.Invoke(agent, cancellationToken) ?? Task.CompletedTask);
+    /// <summary>Deletes the other retained messages of a retired agent, except its configuration.</summary>
+    /// <param name="clear">Deletes them; null if there are none.</param>
+    public async Task ClearRestAsync(AgentId agent, Func<AgentId, CancellationToken, Task>? clear, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await (clear?.Invoke(agent, cancellationToken) ?? Task.CompletedTask);
             LogRetired(agent.Value);
         }
         catch (ChannelException exception)

@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
@@ -34,6 +35,40 @@ public sealed class StandbyTests
         Assert.Equal((answer.Generation, 2), (pair.StatusOf("b")?.Generation, standby.Epoch));
         var named = pair.Board.Posted.Last(static notice => notice.Topic == StandbyTopics.Active);
         Assert.Equal("b", FleetJson.Read(named.Json.Span, FleetJson.Default.ControllerBirth)?.Controller);
+    }
+
+    [Fact]
+    public async Task It_has_the_configuration_of_a_retired_gateway_before_the_broker_loses_that()
+    {
+        await using var pair = new ControllerPair();
+        await pair.StartBothAsync();
+        var topic = BulletinTopic.OfFleet(new("gw"), BulletinKind.Config);
+        var text = """{"labels":{"site":"north"}}"""u8.ToArray();
+        await pair.Board.PostAsync(topic, text, Token);
+
+        await pair.Board.PostAsync(topic with { Agent = new("a") }, """{"forgotten":{"gw":true}}"""u8.ToArray(), Token);
+        await pair.UntilAsync(() => pair.Board.Posted.Any(notice => notice.Topic == topic && notice.Json.IsEmpty));
+        await pair.StopAsync("a");
+        await pair.UntilAsync(() => pair.Log.Lines.Any(static line => line.Contains("'b' is in charge", StringComparison.Ordinal)));
+        var question = """{"ask":"retired-config","agent":"gw"}"""u8.ToArray();
+        await pair.Board.PostAsync(BulletinTopic.OfFleet(new("desk"), BulletinKind.Event), question, Token);
+
+        await pair.UntilAsync(() => Answer() is not null);
+        Assert.Equal(
+            new()
+            {
+                Agent = "gw",
+                IsRetired = true,
+                Message = Convert.ToBase64String(text),
+            },
+            Answer()
+        );
+
+        RetiredConfig? Answer() =>
+            pair
+                .Board.Posted.Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing)?.Retired)
+                .OfType<RetiredConfig>()
+                .FirstOrDefault();
     }
 
     [Fact]
