@@ -3,7 +3,9 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Mqtt.Signing;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt;
@@ -23,6 +25,8 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     private readonly ConcurrentDictionary<BulletinTopic, ReadOnlyMemory<byte>> _signed = [];
 
     public string Session => session.SessionId;
+
+    internal RepeatListener Requests { get; } = new(session, time);
 
     public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
     {
@@ -54,9 +58,29 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken) =>
         session.Short.PublishAsync(
-            notices.Select(notice => MqttLink.ToMessage(session.Topics.Notice(notice.Topic), new(notice.Json), !RepeatRequest.Is(notice))),
+            notices.Select(notice => MqttLink.ToMessage(session.Topics.Notice(notice.Topic), new(notice.Json), retain: true)),
             cancellationToken
         );
+
+    public Task<string?> AskAgentsAsync(IReadOnlyList<AgentId> agents, CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            foreach (var watcher in _watchers.Where(static watcher => watcher.Topic.Job is null && IsRepeated(watcher.Topic.Kind)))
+            {
+                watcher.Forget(agents);
+            }
+        }
+
+        return session.Short.PublishAsync(
+            agents.Select(agent => MqttLink.ToMessage(session.Topics.Repeat(agent), new(RepeatRequest.Json), retain: false)),
+            cancellationToken
+        );
+
+        static bool IsRepeated(BulletinKind kind) => kind is BulletinKind.Alive or BulletinKind.Birth or BulletinKind.State;
+    }
+
+    public Task WatchRequestsAsync(Action asked, CancellationToken cancellationToken) => Requests.RunAsync(asked, cancellationToken);
 
     /// <summary>Signs the retained messages again with a new certificate, because the old one will expire.</summary>
     public async Task SignAgainAsync(CancellationToken cancellationToken)
@@ -104,7 +128,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     /// <summary>Passes a message to the watchers of its topic.</summary>
     internal void Deliver(Bulletin notice)
     {
-        // Only the agent that is asked reads a request. For other watchers it just makes the answer count as news.
+        // Only the agent that is asked reads a request of 0.4.0. For other watchers it just makes the answer count as news.
         var isHidden = RepeatRequest.Is(notice) && notice.Topic != BulletinTopic.OfFleet(session.Agent, BulletinKind.Birth);
         lock (_gate)
         {
@@ -226,6 +250,15 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
             }
 
             return newest;
+        }
+
+        /// <summary>Makes the next message of each of these agents count as news.</summary>
+        public void Forget(IEnumerable<AgentId> agents)
+        {
+            foreach (var agent in agents)
+            {
+                _last.Remove(Topic with { Agent = agent });
+            }
         }
 
         public bool IsNews(Bulletin notice)

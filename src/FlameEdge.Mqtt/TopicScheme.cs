@@ -14,7 +14,7 @@ namespace FlameEdge.Mqtt;
 /// {prefix}/fleet/{agent}/alive | birth | state | metrics | event | task | config
 /// {prefix}/live/{agent}/{dataset}/{device}/state | alarm | question | answer | command | refusal | history
 /// {prefix}/live/{agent}/{dataset}/model
-/// {prefix}/live/{agent}/devices
+/// {prefix}/live/{agent}/devices | repeat
 /// {prefix}/live/_fleet/problems
 /// homeassistant/device/{agent}/{dataset}_{device}/config, homeassistant/status
 /// </code>
@@ -115,6 +115,7 @@ public sealed class TopicScheme
                 new BulletinTopic(new JobId(job), new AgentId(agent), kind)
             ),
             [var first, "live", BulletinTopic.WholeFleet, "problems"] when first == _prefix => new NoticeTopic(ProblemList.Topic),
+            [var first, "live", var agent, "repeat"] when first == _prefix => new RepeatTopic(new AgentId(agent)),
             [var first, "live", var agent, "devices"] when first == _prefix => new LiveDataTopic(
                 new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)
             ),
@@ -129,6 +130,9 @@ public sealed class TopicScheme
             ),
             _ => null,
         };
+
+    /// <summary>The topic on which a controller asks an agent to repeat its retained messages. Released rights cover it.</summary>
+    internal string Repeat(AgentId agent) => $"{_prefix}/live/{agent.Value}/repeat";
 
     /// <summary>The filter for the discovery messages of one agent's devices, or of all agents' devices.</summary>
     internal static string AnyDiscovery(string discoveryPrefix, AgentId? agent) =>

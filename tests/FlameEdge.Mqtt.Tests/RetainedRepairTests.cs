@@ -4,6 +4,7 @@ using FlameEdge.Mqtt.Tests.Security;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;
+using FlameEdge.Waiting;
 using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Tests;
@@ -31,20 +32,46 @@ public sealed class RetainedRepairTests
     }
 
     [Fact]
-    public async Task A_reader_gets_the_answer_to_a_request_and_not_the_request()
+    public async Task A_reader_gets_the_answer_to_the_request_of_a_released_controller_and_not_the_request()
     {
         await using var broker = await Mosquitto.StartAsync();
         await using var agent = await ConnectAsync(broker.Port, "gw-1");
         await using var controller = await ConnectAsync(broker.Port, "controller");
-        var request = RepeatRequest.For(agent.Agent, BulletinKind.Alive);
+        var request = new Bulletin(BulletinTopic.OfFleet(agent.Agent, BulletinKind.Alive), RepeatRequest.Json);
         await using var signs = controller.Bulletin.WatchAsync(request.Topic, Token).GetAsyncEnumerator(Token);
         await signs.MoveNextAsync().AsTask().WaitAsync(Seat.Bound, Token);
         var sign = signs.Current.Json.ToArray();
 
-        Assert.Null(await controller.Board.PostForAgentsAsync([request], Token));
+        await controller.PublishAsync("flameedge/fleet/gw-1/alive", request.Json, retain: false, Token);
 
         await signs.MoveNextAsync().AsTask().WaitAsync(Seat.Bound, Token);
         Assert.Equal(sign, signs.Current.Json.ToArray());
+    }
+
+    [Fact]
+    public async Task A_request_uses_only_its_own_topic_and_an_unchanged_answer_is_news()
+    {
+        await using var broker = await Mosquitto.StartAsync();
+        await using var agent = await ConnectAsync(broker.Port, "gw-1");
+        await using var controller = await ConnectAsync(broker.Port, "controller");
+        await using var reader = await AccessBench.ConnectAsync(OptionsOf(broker.Port), "reader", MqttProtocolVersion.V500);
+        await reader.SubscribeAsync("flameedge/#");
+        await using var tasks = new TaskGroup(static _ => { }, Token);
+        tasks.Add(token => agent.Board.WatchRequestsAsync(agent.Board.RepeatAlive, token));
+        var signs = 0;
+        tasks.Add(async token =>
+        {
+            await foreach (var _ in controller.Bulletin.WatchAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.Alive), token))
+            {
+                Interlocked.Increment(ref signs);
+            }
+        });
+
+        // The repeated reads of a new subscription can bring three signs without the agent.
+        await Eventually.HoldsAsync(async () => await controller.Board.AskAgentsAsync([agent.Agent], Token) is null && signs > 3);
+
+        await Eventually.HoldsAsync(() => reader.Received.Contains(("flameedge/live/gw-1/repeat", """{"ask":"repeat"}""")));
+        Assert.DoesNotContain(reader.Received, static message => message is (not "flameedge/live/gw-1/repeat", """{"ask":"repeat"}"""));
     }
 
     [Fact]
@@ -57,9 +84,9 @@ public sealed class RetainedRepairTests
         var connects = line.Connects;
         line.Answer(PacketType.PubAck, notAuthorized);
 
-        var fault = await controller.Board.PostForAgentsAsync([RepeatRequest.For(new("gw-1"), BulletinKind.Birth)], Token);
+        var fault = await controller.Board.AskAgentsAsync([new("gw-1")], Token);
 
-        Assert.Contains("fleet/gw-1/birth", fault, StringComparison.Ordinal);
+        Assert.Contains("live/gw-1/repeat", fault, StringComparison.Ordinal);
         Assert.Equal(connects + 1, line.Connects);
         Assert.Null(controller.LastLoss);
     }

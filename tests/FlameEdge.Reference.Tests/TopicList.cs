@@ -45,7 +45,11 @@ internal static class TopicList
         OfFleet(s_agent, BulletinKind.Task, "the controller", "the agent", ("Task", typeof(AgentTask))),
         OfFleet(s_agent, BulletinKind.Config, "operators", "the agent") with
         {
-            Text = "[keys of its configuration](configuration.md#agent)",
+            Text = "[keys of its configuration](configuration.md#agent); or `show ID`, not retained, if the broker has lost them",
+        },
+        new(s_scheme.Repeat(s_agent), IsRetained: false, "the controller", "the agent")
+        {
+            Text = """`{"ask":"repeat"}`, the [request to repeat](../protocol.md#a-retained-message-is-a-cache) lost messages""",
         },
         OfFleet(
             new("{controller}"),

@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Fleet;
 
@@ -14,9 +15,14 @@ internal interface IRepairingBulletin
     /// <summary>Checks and removes the signature of a message that was on this topic.</summary>
     Bulletin Read(BulletinTopic topic, byte[] message);
 
-    /// <summary>
-    /// Publishes on the topics of agents, once. A refusal disturbs no other message. All but a <see cref="RepeatRequest"/> are retained.
-    /// </summary>
+    /// <summary>Publishes retained messages on the topics of agents, once. A refusal disturbs no other message.</summary>
     /// <returns>Why the messages were not sent; null if they were.</returns>
     Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken);
+
+    /// <summary>Sends a <see cref="RepeatRequest"/> to each agent. Watchers get the answers even if they equal the last messages.</summary>
+    /// <returns>Why the requests were not sent; null if they were.</returns>
+    Task<string?> AskAgentsAsync(IReadOnlyList<AgentId> agents, CancellationToken cancellationToken);
+
+    /// <summary>Calls back for each <see cref="RepeatRequest"/> to this agent, until cancelled. The callback must be quick.</summary>
+    Task WatchRequestsAsync(Action asked, CancellationToken cancellationToken);
 }

@@ -80,7 +80,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
                 ["dev"] = DeviceOf(level, name, place),
                 ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = s_version },
                 ["avty_t"] = board.AliveTextOf(agent),
-                ["avty_tpl"] = "{{ value_json.state }}",
+                ["avty_tpl"] = "{{ value_json.state | default('') }}",
                 ["pl_avail"] = "online",
                 ["pl_not_avail"] = "lost",
                 ["stat_t"] = TextOf(level, LiveKind.State),

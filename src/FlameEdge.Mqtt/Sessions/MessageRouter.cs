@@ -55,6 +55,9 @@ internal sealed class MessageRouter(
             case NoticeTopic notice:
                 board.Deliver(notice.Topic, message.Payload.ToArray());
                 break;
+            case RepeatTopic request when request.Agent == agent:
+                board.Requests.Take();
+                break;
             case LiveDataTopic data:
                 live.Take(data.Topic, message);
                 if (data.Topic.Kind == LiveKind.HomeAssistant)

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using FlameEdge.Channels;
-using FlameEdge.Control.Fleet;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
 
@@ -14,6 +14,12 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
 
     /// <summary>Gets each life sign that it delivers.</summary>
     public Action<Bulletin>? SignDelivered { get; set; }
+
+    /// <summary>Gets each request to repeat, with the agent that is asked.</summary>
+    public event Action<AgentId>? Asked;
+
+    /// <summary>True while no agent receives requests to repeat, as agents of 0.4.0 do not.</summary>
+    public bool LosesRequests { get; set; }
 
     /// <summary>Chooses the messages on retained topics that it confirms and then loses.</summary>
     public Predicate<Bulletin>? Loses { get; set; }
@@ -42,6 +48,9 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
         }
     }
 
+    /// <summary>Passes a request to repeat to an agent.</summary>
+    public void Ask(AgentId agent) => (LosesRequests ? null : Asked)?.Invoke(agent);
+
     public void Publish(Bulletin notice)
     {
         lock (_gate)
@@ -55,7 +64,7 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
             {
                 _retained.Remove(notice.Topic);
             }
-            else if (notice.Topic.IsRetained && !RepeatRequest.Is(notice))
+            else if (notice.Topic.IsRetained)
             {
                 _retained[notice.Topic] = notice;
             }

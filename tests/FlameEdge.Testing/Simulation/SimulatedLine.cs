@@ -76,7 +76,7 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
         {
             await foreach (var notice in notices.Reader.ReadAllAsync(cancellationToken))
             {
-                if (!IsBridgeCut && (!RepeatRequest.Is(notice) || notice.Topic.Agent == name))
+                if (!IsBridgeCut)
                 {
                     yield return notice;
                 }
@@ -105,6 +105,33 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
     {
         notices.Where(_ => IsConnected).ToList().ForEach(Publish);
         return Task.FromResult<string?>(null);
+    }
+
+    public Task<string?> AskAgentsAsync(IReadOnlyList<AgentId> agents, CancellationToken cancellationToken)
+    {
+        agents.Where(_ => IsConnected).ToList().ForEach(broker.Ask);
+        return Task.FromResult<string?>(null);
+    }
+
+    public async Task WatchRequestsAsync(Action asked, CancellationToken cancellationToken)
+    {
+        void Take(AgentId agent)
+        {
+            if (agent == name && IsConnected && !IsBridgeCut)
+            {
+                asked();
+            }
+        }
+
+        broker.Asked += Take;
+        try
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        }
+        finally
+        {
+            broker.Asked -= Take;
+        }
     }
 
     private void CorrectSign(Bulletin sign)

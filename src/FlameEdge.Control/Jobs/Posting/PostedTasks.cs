@@ -98,6 +98,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
     // An empty task makes a released agent delete all its jobs. So it goes only to an agent whose work this controller knows.
     private bool NeedsFirst(SeenAgent agent, AgentTask task) =>
         task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null, Withdrawn: null or [] }
+        || agent.Lag is { NeedsTask: true, TakesEmptyTask: true }
         || (agent.Birth is not null && (agent.Foreign.Count > 0 || (agent.State is { Incarnation: > 0 } state && Knows(state))));
 
     private bool Knows(AgentState state) =>

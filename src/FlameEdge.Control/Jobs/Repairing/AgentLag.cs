@@ -23,6 +23,12 @@ internal sealed class AgentLag
     /// <summary>The state that the last heartbeat has contradicted, and the time of the first such heartbeat.</summary>
     public (AgentState State, TimeSpan Since)? Doubted { get; set; }
 
+    /// <summary>True if the last heartbeat shows that a task without jobs would stop or delete nothing.</summary>
+    public bool TakesEmptyTask { get; set; }
+
+    /// <summary>True if the agent must get a first task, because it has not answered a request.</summary>
+    public bool NeedsTask { get; set; }
+
     public RepeatPace? Requests { get; set; }
 
     public RepeatPace? Wills { get; set; }

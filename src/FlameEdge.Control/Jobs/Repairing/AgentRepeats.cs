@@ -36,8 +36,10 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
 
         var lag = agent.Lag;
         lag.Wills = null;
+        var metrics = FleetJson.Read(json, FleetJson.Default.AgentMetrics);
+        lag.TakesEmptyTask = metrics is { Workers.Count: 0 } && KeepsItsFolders(agent);
         FollowTask(agent, now);
-        if (agent.State is not { } state || !IsOutdated(agent, state, FleetJson.Read(json, FleetJson.Default.AgentMetrics)))
+        if (agent.State is not { } state || !IsOutdated(agent, state, metrics))
         {
             lag.Doubted = null;
             lag.Requests = IsUnknown(agent) ? lag.Requests : null;
@@ -81,6 +83,11 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
         || agent.Lag.ShowsOlderTask
         || agent.State?.Work.Any(static work => work is { Phase: WorkPhase.Waiting, Reason: RepeatRequest.TaskReason }) == true;
 
+    // Some agents before 0.4.0 delete the folders of jobs that their task does not list. Without a birth the release is unknown, so the
+    // controller must know of no epoch that another state has used. An agent refuses the task if it follows a higher one.
+    private bool KeepsItsFolders(SeenAgent agent) =>
+        agent.Birth is { } birth ? birth.AliveSession is not null : Core.Claims.Others.Count == 0;
+
     private void FollowTask(SeenAgent agent, TimeSpan now)
     {
         if (agent.SentTask is not { } task || !LacksTask(agent))
@@ -106,15 +113,20 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
             return;
         }
 
-        // A bridge or the access rights may have stopped the first request. An agent also answers a repeat of its task.
+        // The agent is of 0.4.0, or a bridge or the access rights have stopped the first request. It needs a task that can be repeated.
         if (pace.Count > 1)
         {
             MissingWills.TakeBack(agent, posts);
-            RepeatTask(agent);
+            if (agent.SentTask is null && agent.Lag.TakesEmptyTask && !(agent.State?.Epoch > Core.Epoch))
+            {
+                agent.Lag.NeedsTask = true;
+                parts.Inbox.AskForReview();
+            }
         }
 
-        posts.Add(RepeatRequest.For(new(agent.Name), BulletinKind.Alive));
-        posts.Add(RepeatRequest.For(new(agent.Name), BulletinKind.Birth));
+        // An agent also answers a repeat of its task.
+        RepeatTask(agent);
+        posts.Ask(new(agent.Name));
     }
 
     // The task of a higher epoch must stay, because it shows that another controller has taken over.

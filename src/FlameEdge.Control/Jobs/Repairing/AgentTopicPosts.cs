@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Repairing;
@@ -13,9 +14,13 @@ internal sealed class AgentTopicPosts(ControllerParts parts)
 
     // Each batch costs a connection.
     private static readonly TimeSpan s_gathering = TimeSpan.FromMilliseconds(500);
-    private readonly Channel<Bulletin> _waiting = Queues.DropOldest<Bulletin>(BulletinTopic.MaxAgents, "notices");
+    private readonly Channel<Post> _waiting = Queues.DropOldest<Post>(BulletinTopic.MaxAgents, "notices");
 
-    public void Add(Bulletin notice) => _waiting.Writer.TryWrite(notice);
+    /// <summary>Adds a life sign.</summary>
+    public void Add(AgentId agent, Bulletin sign) => _waiting.Writer.TryWrite(new(agent, sign));
+
+    /// <summary>Adds a <see cref="RepeatRequest"/>.</summary>
+    public void Ask(AgentId agent) => _waiting.Writer.TryWrite(new(agent, null));
 
     /// <summary>Sends until cancelled. Of several failures in a row, it logs the first.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -24,18 +29,18 @@ internal sealed class AgentTopicPosts(ControllerParts parts)
         while (await _waiting.Reader.WaitToReadAsync(cancellationToken))
         {
             await Task.Delay(hasFailed ? RepeatPace.Patience : s_gathering, parts.Time, cancellationToken);
-            List<Bulletin> batch = [];
-            while (batch.Count < MaxBatch && _waiting.Reader.TryRead(out var notice))
+            List<Post> batch = [];
+            while (batch.Count < MaxBatch && _waiting.Reader.TryRead(out var post))
             {
-                batch.Add(notice);
+                batch.Add(post);
             }
 
-            var fault = parts.Bulletin is IRepairingBulletin broker ? await broker.PostForAgentsAsync(batch, cancellationToken) : null;
+            var fault = parts.Bulletin is IRepairingBulletin broker ? await SendAsync(broker, batch, cancellationToken) : null;
             if (fault is not null && !hasFailed)
             {
                 parts.Log.LogWarning(
-                    $"the controller cannot correct the retained messages of '{batch[0].Topic.Agent}', so tools may show an old "
-                        + $"condition: {fault}. It needs the right to publish on fleet/+/alive and fleet/+/birth, "
+                    $"the controller cannot correct the retained messages of '{batch[0].Agent}', so tools may show an old "
+                        + $"condition: {fault}. It needs the right to publish on fleet/+/alive and live/+/repeat, "
                         + "which `flame-edge topology acl` writes"
                 );
             }
@@ -43,4 +48,15 @@ internal sealed class AgentTopicPosts(ControllerParts parts)
             hasFailed = fault is not null;
         }
     }
+
+    // The requests come last, so that no life sign of the controller replaces an agent's answer.
+    private static async Task<string?> SendAsync(IRepairingBulletin broker, List<Post> batch, CancellationToken cancellationToken)
+    {
+        List<Bulletin> signs = [.. batch.Select(static post => post.Sign).OfType<Bulletin>()];
+        List<AgentId> asked = [.. batch.Where(static post => post.Sign is null).Select(static post => post.Agent)];
+        var fault = signs.Count > 0 ? await broker.PostForAgentsAsync(signs, cancellationToken) : null;
+        return (asked.Count > 0 ? await broker.AskAgentsAsync(asked, cancellationToken) : null) ?? fault;
+    }
+
+    private sealed record Post(AgentId Agent, Bulletin? Sign);
 }

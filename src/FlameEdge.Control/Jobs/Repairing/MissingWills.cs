@@ -23,7 +23,7 @@ internal static class MissingWills
             if (now >= silent && now >= pace.Next)
             {
                 pace.NoteRepeat(now);
-                posts.Add(SignOf(agent, s_will));
+                posts.Add(new(agent.Name), SignOf(agent, s_will));
             }
 
             effects.Due((silent > pace.Next ? silent : pace.Next) - now);
@@ -35,7 +35,7 @@ internal static class MissingWills
     {
         if (agent is { IsUp: true, Alive: { State: AliveNote.Online } sign, Lag.Doubted: null } && agent.Lag.Shown == s_will)
         {
-            posts.Add(SignOf(agent, sign));
+            posts.Add(new(agent.Name), SignOf(agent, sign));
         }
     }
 

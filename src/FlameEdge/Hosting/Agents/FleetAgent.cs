@@ -55,6 +55,7 @@ public sealed partial class FleetAgent : IDisposable
     private volatile string? _alarm;
     private long _alarmed;
     private volatile bool _isBirthOverwritten;
+    private volatile bool _isAsked;
     private long _lastTurn;
     private long _started;
     private long _reportedBytes;
@@ -164,6 +165,7 @@ public sealed partial class FleetAgent : IDisposable
             token => _tasks.RunAsync(_changing, token),
             heartbeat.RunAsync,
             TurnAsync,
+            WatchRequestsAsync,
             FetchModelsAsync
         );
     }
@@ -171,6 +173,12 @@ public sealed partial class FleetAgent : IDisposable
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
         _setup.Models is { } models
             ? new ModelFetch(_core, _tasks, models).RunAsync(cancellationToken)
+            : Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
+
+    // The main loop answers, so that many requests get one answer.
+    private Task WatchRequestsAsync(CancellationToken cancellationToken) =>
+        _setup.Bulletin is IRepairingBulletin broker
+            ? broker.WatchRequestsAsync(() => _isAsked = true, cancellationToken)
             : Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
 
     // Task revisions are counted for each agent name. Under a new name they begin at 1.
@@ -248,7 +256,7 @@ public sealed partial class FleetAgent : IDisposable
         }
     }
 
-    // A controller repeats a task if it lacks one of the agent's messages.
+    // A controller sends a request, and repeats the task, if it lacks one of the agent's messages.
     private void AnswerRepeat()
     {
         _notices.Repeat();
@@ -289,6 +297,12 @@ public sealed partial class FleetAgent : IDisposable
             {
                 _alarm = null;
                 _notices.Changed();
+            }
+
+            if (_isAsked)
+            {
+                _isAsked = false;
+                AnswerRepeat();
             }
 
             if (_isBirthOverwritten && _time.GetElapsedTime(repeated) >= s_formerBirthWindow)

@@ -78,14 +78,47 @@ public sealed class RepeatTests : IAsyncLifetime
         _fleet.PassUntil(() => _fleet.Status?.State == JobPhase.Completed);
     }
 
-    [Fact]
-    public async Task A_controller_that_gets_nothing_retained_asks_the_agents()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_controller_that_gets_nothing_retained_asks_the_agents_in_no_foreign_form(bool answerOnlyTasks)
     {
+        var sent = Watch(static _ => false);
         _fleet.Broker.HidesRetained = true;
+        _fleet.Broker.LosesRequests = answerOnlyTasks;
         await _fleet.ReplaceControllerAsync(_fleet.ControllerState);
         _fleet.Pass(s_minute);
 
         _fleet.Run(SimulatedJobs.Flat(2));
+        Assert.DoesNotContain(sent, RepeatRequest.Is);
+    }
+
+    [Fact]
+    public async Task An_agent_with_work_that_the_controller_does_not_know_gets_no_empty_task()
+    {
+        _fleet.Run(SimulatedJobs.Flat(100), until: JobPhase.Running);
+        _fleet.Broker.HidesRetained = true;
+        _fleet.Broker.LosesRequests = true;
+        var sent = Watch(static _ => false);
+
+        await _fleet.ReplaceControllerAsync(new());
+        _fleet.Pass(2 * s_minute);
+
+        Assert.DoesNotContain(sent, static notice => notice.Topic.Kind == BulletinKind.Task);
+    }
+
+    [Fact]
+    public void An_agent_answers_the_request_of_a_released_controller()
+    {
+        var topic = BulletinTopic.OfFleet(new(First.Name), BulletinKind.Birth);
+        _fleet.Pass(s_minute);
+        var sent = Watch(static _ => false);
+
+        _fleet.Broker.Publish(new(topic, """{"ask":"repeat"}"""u8.ToArray()));
+        _fleet.Pass(_fleet.Tick);
+
+        Assert.Contains(sent, notice => notice.Topic == topic && !RepeatRequest.Is(notice));
+        Assert.Contains(sent, notice => notice.Topic == topic with { Kind = BulletinKind.State });
     }
 
     [Fact]
@@ -110,7 +143,8 @@ public sealed class RepeatTests : IAsyncLifetime
     {
         First.Line?.IsBridgeCut = true;
         _fleet.PassUntil(() => _fleet.SignOf(First)?.State == AliveNote.Lost);
-        Watch(static notice => RepeatRequest.Is(notice) || notice.Topic.Kind == BulletinKind.Task);
+        Watch(static notice => notice.Topic.Kind == BulletinKind.Task);
+        _fleet.Broker.LosesRequests = true;
 
         First.Line?.IsBridgeCut = false;
         _fleet.Pass(s_minute);
