@@ -25,17 +25,8 @@ internal static class FleetConfigVerb
             HelpName = "KEY",
         };
         var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
-        var from = new Option<string?>("--from")
-        {
-            Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker",
-            HelpName = "FILE",
-        };
-        var like = new Option<string?>("--like")
-        {
-            Description =
-                "start from the configuration of this gateway, which may be retired; AGENTS may name a gateway that is not there yet",
-            HelpName = "AGENT",
-        };
+        var from = FromOption();
+        var like = LikeOption();
         var verb = new Command("config", "Show the configuration that was posted for agents, or change some of its keys.")
         {
             pattern,
@@ -157,6 +148,21 @@ internal static class FleetConfigVerb
 
         return text;
     }
+
+    private static Option<string?> FromOption() =>
+        new("--from")
+        {
+            Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker",
+            HelpName = "FILE",
+        };
+
+    private static Option<string?> LikeOption() =>
+        new("--like")
+        {
+            Description =
+                "start from the configuration of this gateway, which may be retired; AGENTS may name a gateway that is not there yet",
+            HelpName = "AGENT",
+        };
 
     private static Option<string[]> SetOption() =>
         new("--set")

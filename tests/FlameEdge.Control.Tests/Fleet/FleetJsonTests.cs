@@ -401,9 +401,12 @@ public sealed class FleetJsonTests
                     Standby = true,
                     Copy = "h",
                     Version = "v",
+                    Supports = ["x"],
                     Notify = [s_webhook],
                 },
-                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
+                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v","supports":["x"],"""
+                    + WebhookJson
+                    + "}",
                 """{"controller":"c","epoch":2,"session":"s"}"""
             },
             {

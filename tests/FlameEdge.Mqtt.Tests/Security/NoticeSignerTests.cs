@@ -2,6 +2,7 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Mqtt.Signing;
+using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Mqtt.Tests.Security;

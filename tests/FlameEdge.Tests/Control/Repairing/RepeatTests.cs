@@ -115,7 +115,7 @@ public sealed class RepeatTests : IAsyncLifetime
         var sent = Watch(static _ => false);
 
         _fleet.Broker.Publish(new(topic, """{"ask":"repeat"}"""u8.ToArray()));
-        _fleet.Pass(_fleet.Tick);
+        _fleet.Pass(s_minute);
 
         Assert.Contains(sent, notice => notice.Topic == topic && !RepeatRequest.Is(notice));
         Assert.Contains(sent, notice => notice.Topic == topic with { Kind = BulletinKind.State });
