@@ -83,6 +83,9 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>Records the packet sizes that the broker refuses.</summary>
     public PacketLimit? Limit { get; init; }
 
+    /// <summary>True to get each message with its sender's retain flag, also one that is sent now. It needs MQTT 5.</summary>
+    public bool SeesRetainFlag { get; init; }
+
     /// <summary>The number of this connection within its link, from 1.</summary>
     public int Number { get; }
 
@@ -216,7 +219,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             var subscribe = new MqttClientSubscribeOptionsBuilder();
             foreach (var filter in batch)
             {
-                subscribe.WithTopicFilter(filter, _subscribedQos);
+                subscribe.WithTopicFilter(filter, _subscribedQos, retainAsPublished: SeesRetainFlag && !IsOldVersion);
             }
 
             var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken), cancellationToken);

@@ -92,6 +92,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             {
                 Limit = _limit,
                 Busy = () => Busy?.Invoke(),
+                SeesRetainFlag = SeesRetainFlag,
             },
             PrepareAsync,
             logger
@@ -141,6 +142,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <inheritdoc cref="ConnectionWatch.Busy"/>
     public Action? Busy { get; init; }
 
+    /// <inheritdoc cref="MqttConnection.SeesRetainFlag"/>
+    public bool SeesRetainFlag { get; init; }
+
     /// <inheritdoc cref="ConnectionWatch.SlowBytes"/>
     public long SlowBytes => _current.Live?.SlowBytes ?? 0;
 
@@ -156,6 +160,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
     public Task StartAsync(CancellationToken cancellationToken) => _keeper.StartAsync(cancellationToken);
+
+    /// <summary>Subscribes with every connection. Call it before the start. <see cref="RefusalOf"/> has the broker's refusals.</summary>
+    public void Hold(IReadOnlyCollection<string> filters) => _subscriptions.Hold(filters);
 
     /// <summary>Subscribes now and after every reconnect; completes when the broker has confirmed.</summary>
     public async Task SubscribeAsync(IReadOnlyCollection<string> added, CancellationToken cancellationToken)

@@ -134,6 +134,9 @@ public sealed class TopicScheme
     /// <summary>The topic on which a controller asks an agent to repeat its retained messages. Released rights cover it.</summary>
     internal string Repeat(AgentId agent) => $"{_prefix}/live/{agent.Value}/repeat";
 
+    /// <summary>The filter for all live messages of an agent.</summary>
+    internal string AllLive(AgentId agent) => $"{_prefix}/live/{agent.Value}/#";
+
     /// <summary>The filter for the discovery messages of one agent's devices, or of all agents' devices.</summary>
     internal static string AnyDiscovery(string discoveryPrefix, AgentId? agent) =>
         $"{discoveryPrefix}/device/{agent?.Value ?? Any}/{Any}/config";

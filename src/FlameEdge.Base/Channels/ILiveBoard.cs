@@ -124,6 +124,12 @@ public sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
     /// <summary>True for an answer or a command that was sent before the agent's monitors listened.</summary>
     internal bool IsLate { get; init; }
 
+    /// <summary>For a request from the sensors' broker, the board on which to reply; otherwise null.</summary>
+    internal ILiveBoard? Site { get; init; }
+
+    /// <summary>True for a request that has already arrived from the agent's other broker. It is only confirmed.</summary>
+    internal bool IsCopy { get; init; }
+
     /// <summary>
     /// Call this once the effects of this request and all earlier ones are on disk. Otherwise they are delivered again at the next start.
     /// </summary>

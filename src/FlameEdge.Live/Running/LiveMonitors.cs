@@ -144,6 +144,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             if (_monitors.Length == 0)
             {
                 await _retained.TidyAsync(isUrgent: true, cancellationToken);
+                _host.Published();
             }
         }
 
@@ -306,6 +307,7 @@ public sealed class LiveMonitors : IAsyncDisposable
 
             Volatile.Write(ref _turnBegan, 0);
             _turned.TrySetResult();
+            _host.Published();
         }
     }
 

@@ -67,6 +67,9 @@ public sealed record MonitorHost
     /// <summary>Returns the number of the connection for which posts wait; 0 while there is none, or if they never wait.</summary>
     internal Func<int> Connection { get; init; } = static () => 0;
 
+    /// <summary>Called when every monitor has published all its devices, for the first time and later.</summary>
+    internal Action Published { get; init; } = static () => { };
+
     /// <summary>Reports that a message on a topic was rejected. Takes the topic and the reason.</summary>
     public required Func<string, string, CancellationToken, Task> Refuse { get; init; }
 

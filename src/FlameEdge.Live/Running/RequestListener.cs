@@ -15,8 +15,9 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     /// <summary>The start of the command <c>ping</c>. The agent sends the rest of the command back.</summary>
     public const string Ping = "ping ";
 
-    // A note that is cut at this length is still too long, so it is refused.
-    private const int LongestRequest = 2048;
+    /// <summary>The bytes that are read of a request. A note that is cut at this length is still too long, so it is refused.</summary>
+    public const int LongestRequest = 2048;
+
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMinutes(1);
     private static readonly LiveKind[] s_kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
     private readonly LateRequests _late = new(host.LastActive, host.Time.GetUtcNow());
@@ -75,36 +76,39 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         }
 
         // A retained command would be obeyed at every start.
-        if (message.IsRetained)
+        if (message is { IsCopy: true } or { IsRetained: true, Site: null })
         {
             return;
         }
 
         var isAnswer = message.Topic.Kind == LiveKind.Answer;
-        if (isAnswer)
+        var replier = message.Site is { } site ? host with { Board = site } : host;
+        var forbidden = message.Site is null ? null : SiteRules.WhyNot(message);
+        if (isAnswer && forbidden is null)
         {
             // An answer waits for the first turn, because it may name a class that only the model knows.
             await firstTurn.WaitAsync(cancellationToken);
         }
 
-        var text = Encoding.UTF8.GetString(message.Payload.Span[..Math.Min(message.Payload.Length, LongestRequest)]);
-        if (!isAnswer && text.StartsWith(Ping, StringComparison.Ordinal))
+        var text = SiteRules.TextOf(message);
+        if (forbidden is null && SiteRules.IsPing(message))
         {
             var pong = message.Topic with { Kind = LiveKind.Pong };
-            await host.TryPostAsync(pong, Encoding.UTF8.GetBytes(text[Ping.Length..]), cancellationToken);
+            await replier.TryPostAsync(pong, Encoding.UTF8.GetBytes(text[Ping.Length..]), cancellationToken);
             return;
         }
 
         var (by, bare) = isAnswer ? new SignedCommand(null, text) : SignedCommand.Read(text);
         var isDiscard = !isAnswer && message.Topic.Device == LiveTopic.All && CommandText.WordsOf(bare) is ["discard"];
         var why =
-            by is not null && !PersonName.IsValid(by) ? PersonName.Form
+            forbidden is not null ? forbidden
+            : by is not null && !PersonName.IsValid(by) ? PersonName.Form
             : !isDiscard ? Pass(message, bare, by)
             : message.IsLate ? "other rows may have been set aside since the command was sent; send it again"
             : await DiscardAsync(message.Topic.Dataset, cancellationToken);
         if (why is not null)
         {
-            await host.RefuseAsync(message.Topic, why, isAnswer ? null : bare, cancellationToken);
+            await replier.RefuseAsync(message.Topic, why, isAnswer ? null : bare, cancellationToken);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Sessions;
 
@@ -14,25 +15,37 @@ internal static class RetainedLive
     /// <summary>Reads the retained live messages that the broker allows. Only the list of devices keeps its payload.</summary>
     /// <param name="session">The agent's session.</param>
     /// <param name="discoveryPrefixes">The prefixes under which the agent may have announced devices.</param>
-    public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
+    public static Task<IReadOnlyList<LiveMessage>> FindAsync(
         MqttSession session,
         IReadOnlyCollection<string> discoveryPrefixes,
         CancellationToken cancellationToken
     )
     {
-        var found = new ConcurrentQueue<LiveMessage>();
-        var aliveTopic = Encoding.UTF8.GetBytes($"\"{session.Topics.Alive(session.Agent)}\"");
         string[] filters =
         [
             .. s_kinds.Select(kind => session.Topics.AnyLive(session.Agent, kind)),
             .. discoveryPrefixes.Select(prefix => TopicScheme.AnyDiscovery(prefix, session.Agent)),
         ];
-        await session.Short.ReadRetainedAsync(filters, Take, cancellationToken);
+        return FindAsync(session.Short, session.Topics, session.Agent, filters, cancellationToken);
+    }
+
+    /// <summary>Reads an agent's retained live messages under some filters. Only the list of devices keeps its payload.</summary>
+    public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
+        ShortConnections broker,
+        TopicScheme topics,
+        AgentId agent,
+        IReadOnlyList<string> filters,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = new ConcurrentQueue<LiveMessage>();
+        var aliveTopic = Encoding.UTF8.GetBytes($"\"{topics.Alive(agent)}\"");
+        await broker.ReadRetainedAsync(filters, Take, cancellationToken);
         return [.. found];
 
         void Take(TopicMessage message)
         {
-            var read = TopicScheme.ReadDiscovery(message.Topic) ?? (session.Topics.Read(message.Topic) as LiveDataTopic)?.Topic;
+            var read = TopicScheme.ReadDiscovery(message.Topic) ?? (topics.Read(message.Topic) as LiveDataTopic)?.Topic;
             if (read is not { } topic || found.Count >= MaxMessages)
             {
                 return;

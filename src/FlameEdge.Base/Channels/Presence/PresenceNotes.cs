@@ -17,7 +17,7 @@ public sealed record AliveNote(string Session, int Connection, string State)
     /// <summary>The state of an agent whose connection broke, or that closed.</summary>
     public const string Lost = "lost";
 
-    /// <summary>Name of the run, for agents of <c>flame-edge run</c>. Others ignore the message.</summary>
+    /// <summary>Name of the run, for agents of <c>flame-edge run</c>; <c>site</c> at a sensors' broker. Other workers ignore it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Run { get; init; }
 

@@ -28,6 +28,9 @@ internal sealed class AgentSettings
     /// <summary>The sensors' broker; null if they use <see cref="Broker"/>.</summary>
     public MqttOptions? SensorBroker { get; set; }
 
+    /// <summary>True if people get states and alarms at <see cref="SensorBroker"/>, and can act there.</summary>
+    public bool HasSiteAlarms { get; set; }
+
     /// <summary>The settings for direct connections to peers.</summary>
     public DirectOptions Peer { get; init; } = new();
 

@@ -35,6 +35,19 @@ internal static class SensorBrokerKeys
         new($"{Name}.keepAliveSeconds", "10; 4 in a cluster", "seconds of silence after which the agent pings that broker", (value, to) =>
             Of(to).KeepAlive = TimeSpan.FromSeconds(value.Whole(1, 65535) ?? MqttOptions.UsualKeepAliveSeconds)
         ),
+        new(
+            $"{Name}.alarms",
+            "false",
+            "true to publish states and alarms at the sensors' broker too, and to accept acknowledge, pause and resume from its clients",
+            (value, to) =>
+            {
+                to.HasSiteAlarms = value.Flag() ?? false;
+                if (to.HasSiteAlarms)
+                {
+                    Of(to);
+                }
+            }
+        ),
     ];
 
     /// <summary>The problem of keys that do not fit together; null for none.</summary>

@@ -1,8 +1,10 @@
+using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Sites;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -32,26 +34,57 @@ internal sealed partial class AgentBrokers(
     private volatile MqttSession? _session;
     private SensorConnection? _sensors;
     private DistantBoard? _board;
+    private SiteConnection? _site;
+    private SiteBoard? _siteBoard;
     private Task _sending = Task.CompletedTask;
+    private Task _sendingAtSite = Task.CompletedTask;
 
     /// <summary>The session at the fleet's broker; null before the first connection.</summary>
     public MqttSession? Session => _session;
 
-    /// <summary>Begins to connect to the sensors' broker. The lines can be used at once, and posts never wait.</summary>
+    /// <summary>Begins to connect to the sensors' broker; null if they have none. The lines work at once, and posts never wait.</summary>
     /// <param name="log">Receives lines about refused messages.</param>
-    public DatasetLines OpenSite(MqttOptions options, Action<string> log)
+    public async Task<DatasetLines?> OpenSiteAsync(
+        AgentSettings settings,
+        IStateStore state,
+        Action<string> log,
+        CancellationToken cancellationToken
+    )
     {
-        options = options.Copy();
-        options.Prefix = mqtt.Prefix;
-        var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
-        _sensors = sensors;
-        reporter.HasSensorBroker(() => sensors.Link.IsConnected);
-        _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
-        _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
-        return new(agent, sensors.Feed, () => sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
+        log = new OnceEach(log).Report;
+        var memory = new SiteMemory(state, log);
+        var address = settings.SensorBroker?.Brokers.ToString();
+        var former = await memory.ReadAsync(SiteMemory.Broker, cancellationToken);
+        if (former.Length > 0 && former != address)
         {
-            SensorFault = () => sensors.Fault,
-        };
+            log($"old alarms may remain below {mqtt.Prefix}/live/{agent} at the sensors' former broker {former}; delete them there");
+        }
+
+        var next = settings.HasSiteAlarms || former == address ? address ?? string.Empty : string.Empty;
+        if (next != former)
+        {
+            await memory.WriteAsync(SiteMemory.Broker, next, cancellationToken);
+        }
+
+        if (settings.SensorBroker?.Copy() is not { } options)
+        {
+            return null;
+        }
+
+        options.Prefix = mqtt.Prefix;
+        var lines = OpenSensors(options, log);
+        if (settings.HasSiteAlarms)
+        {
+            var site = OpenAlarms(options.Copy(), log);
+            return lines with { Board = new MirroredBoard(lines.Board, site, memory, time, log), Site = site };
+        }
+
+        if (former == address)
+        {
+            _tasks.AddOnPool(token => CleanUpAsync(options.Copy(), memory, log, token));
+        }
+
+        return lines;
     }
 
     /// <summary>Returns lines to the fleet's broker that can be used before it is connected. Posts never wait.</summary>
@@ -77,15 +110,54 @@ internal sealed partial class AgentBrokers(
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (_board is not null && _session is { IsConnected: true })
-        {
-            _board.End();
-            await Deadline.TryAsync(s_lastPosts, time, _sending.WaitAsync, CancellationToken.None);
-        }
-
+        _board?.End();
+        var last = Task.WhenAll(_session is { IsConnected: true } ? _sending : Task.CompletedTask, _sendingAtSite);
+        await Deadline.TryAsync(
+            s_lastPosts,
+            time,
+            token => Task.WhenAll(_siteBoard?.EndAsync(token) ?? Task.CompletedTask, last.WaitAsync(token)),
+            CancellationToken.None
+        );
         await _tasks.DisposeAsync();
+        await (_site?.DisposeAsync() ?? default);
         await (_sensors?.DisposeAsync() ?? default);
         await (_session?.DisposeAsync() ?? default);
+    }
+
+    private DatasetLines OpenSensors(MqttOptions options, Action<string> log)
+    {
+        var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
+        _sensors = sensors;
+        reporter.HasSensorBroker(() => sensors.Link.IsConnected);
+        _board = new(_joined.Task, new(mqtt.Prefix), log);
+        _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
+        return new(agent, sensors.Feed, () => sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
+        {
+            SensorFault = () => sensors.Fault,
+        };
+    }
+
+    private SiteBoard OpenAlarms(MqttOptions options, Action<string> log)
+    {
+        var site = new SiteConnection(options, agent, isPresent: true, time, loggers.CreateLogger<MqttSession>());
+        _site = site;
+        _siteBoard = new(site, time, log);
+        _sendingAtSite = _tasks.Start(_siteBoard.RunAsync);
+        _tasks.AddOnPool(token => RetryAsync(options, site.StartAsync, LogNoSite, static _ => Task.CompletedTask, token));
+        return _siteBoard;
+    }
+
+    private async Task CleanUpAsync(MqttOptions options, SiteMemory memory, Action<string> log, CancellationToken cancellationToken)
+    {
+        IReadOnlyList<string> cleared;
+        await using (var site = new SiteConnection(options, agent, isPresent: false, time, loggers.CreateLogger<MqttSession>()))
+        {
+            await RetryAsync(options, site.StartAsync, LogNoSite, static _ => Task.CompletedTask, cancellationToken);
+            cleared = await SiteCleanup.ClearAsync(site, log, cancellationToken);
+        }
+
+        await memory.WriteAsync(SiteMemory.Broker, string.Empty, cancellationToken);
+        await SiteCleanup.RestoreAsync(await _joined.Task.WaitAsync(cancellationToken), cleared, cancellationToken);
     }
 
     private async Task ConnectAsync(CancellationToken cancellationToken)
@@ -146,4 +218,10 @@ internal sealed partial class AgentBrokers(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "No connection to the sensors' broker: {Why}; the agent keeps trying.")]
     private partial void LogNoSensors(string why);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "No connection for the alarms at the sensors' broker: {Why}; the agent keeps trying."
+    )]
+    private partial void LogNoSite(string why);
 }

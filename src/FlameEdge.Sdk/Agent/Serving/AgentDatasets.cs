@@ -38,6 +38,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly Notifier? _notifier;
     private readonly Func<string?> _sensorFault;
+    private readonly SiteBoard? _site;
     private volatile string? _outage;
     private volatile string? _alert;
 
@@ -70,6 +71,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _time = time;
         _notifier = notifier;
         _sensorFault = lines.SensorFault;
+        _site = lines.Site;
         Models = new(state);
         _reporter = new(time);
         _collector = new TelemetryCollector(lines.Feed, state, time, log)
@@ -92,6 +94,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
                 Ping = () => lines.Sensors()?.Ping(),
                 Connection = lines.Connection,
+                Published = () => lines.Site?.Complete(),
                 Refuse = new RefusalEvents(lines.PostEvent, time).ReportAsync,
                 FindRetained = async (prefixes, token) => await RetainedLive.FindAsync(await lines.Fleet.WaitAsync(token), prefixes, token),
                 LastActive = lastActive,
@@ -130,7 +133,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>The figures for the agent's metrics; null if none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
 
-    /// <summary>Why the sensors' broker is missing, or which dataset drops devices, with the remedy. Null for neither.</summary>
+    /// <summary>Why the sensors' broker is missing or takes no alarms, or which dataset drops devices. Null if all is well.</summary>
     public string? Alert => _outage is { } why ? $"{NoBroker}: {why}" : _alert;
 
     /// <summary>The figures of the monitors; null if there are no monitors.</summary>
@@ -212,7 +215,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _alert = statuses
             .Where(static one => one.Overflow is not null)
             .Select(static one => $"telemetry '{one.Name}': {one.Overflow}")
-            .FirstOrDefault();
+            .FirstOrDefault(_site?.Fault);
         return statuses.ToDictionary(
             status => status.Name,
             status =>

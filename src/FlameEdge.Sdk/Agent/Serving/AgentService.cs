@@ -115,7 +115,7 @@ internal sealed partial class AgentService(
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             var journal = new AgentJournal(state, clock);
             await using var brokers = new AgentBrokers(new(settings.Name), mqtt, notifier, loggers, time);
-            var site = settings.SensorBroker is { } sensors ? brokers.OpenSite(sensors, ReportTelemetry) : null;
+            var site = await brokers.OpenSiteAsync(settings, state, ReportTelemetry, stoppingToken);
             self.HasSensorBroker = site?.Sensors() is { } link ? () => link.IsConnected : null;
             self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, clock));
             var follower = new ClockFollower(clock, webhooks, journal, ReportTelemetry) { Own = self.Alarms };

@@ -25,6 +25,9 @@ internal sealed record DatasetLines(
     /// <inheritdoc cref="Live.MonitorHost.Connection"/>
     public Func<int> Connection { get; init; } = static () => 0;
 
+    /// <summary>The board at the sensors' broker; null unless people at the site get alarms there.</summary>
+    public SiteBoard? Site { get; init; }
+
     /// <summary>The lines of an agent whose sensors use the fleet's broker.</summary>
     public static DatasetLines Of(MqttSession session) =>
         new(

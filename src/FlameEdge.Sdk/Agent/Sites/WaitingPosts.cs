@@ -11,8 +11,8 @@ internal sealed class WaitingPosts
     // Replies with history are large.
     private const int MaxPassingBytes = 16 << 20;
 
-    // 65 536 devices with four messages each.
-    private const int MaxRetained = 262_144;
+    /// <summary>The limit of retained messages: 65 536 devices with four each.</summary>
+    public const int MaxRetained = 262_144;
 
     // One at a time, the states of a large site would take longer than their interval of a minute.
     private const int AtOnce = 32;
