@@ -11,6 +11,12 @@ namespace FlameEdge.Operating;
 /// <summary>Follows the problems of a fleet through takeovers. It needs no more than the rights of a person, and asks nothing.</summary>
 internal static class ProblemFeed
 {
+    private static readonly BulletinTopic[] s_births =
+    [
+        StandbyTopics.Active,
+        BulletinTopic.OfFleet(new(ControllerOptions.UsualName), BulletinKind.Birth),
+    ];
+
     /// <summary>Streams a reading after each message, until cancelled.</summary>
     /// <param name="isNamed">True to stay with the session's controller.</param>
     public static async IAsyncEnumerable<ProblemReading> WatchAsync(
@@ -19,18 +25,17 @@ internal static class ProblemFeed
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var usualBirth = BulletinTopic.OfFleet(new(ControllerOptions.UsualName), BulletinKind.Birth);
         Dictionary<BulletinTopic, Bulletin> notices = [];
         var controller = session.Controller;
         while (true)
         {
             var watched = controller;
-            BulletinTopic[] topics = [.. ProblemReading.TopicsOf(watched).Union([StandbyTopics.Active, usualBirth])];
+            BulletinTopic[] topics = [.. ProblemReading.TopicsOf(watched).Union(s_births)];
             await foreach (var notice in session.WatchAsync(topics, cancellationToken).ConfigureAwait(false))
             {
                 notices[notice.Topic] = notice;
                 var reading = new ProblemReading(notices, watched, session.Senders);
-                controller = isNamed ? watched : InCharge(reading.List) ?? watched;
+                controller = isNamed ? watched : InCharge(reading.List, notices, session.Senders) ?? watched;
                 if (controller != watched)
                 {
                     notices.Remove(BulletinTopic.OfFleet(watched, BulletinKind.Alive));
@@ -45,20 +50,27 @@ internal static class ProblemFeed
                 yield break;
             }
         }
+    }
 
-        // A controller up to 0.4.0 that takes over leaves the list of the former one.
-        AgentId? InCharge(ProblemList? list) =>
-            new[] { StandbyTopics.Active, usualBirth }
-                .Select(topic => notices.GetValueOrDefault(topic))
-                .Select(static notice => notice is null ? null : FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth))
-                .Select(static birth => (birth?.Controller, birth?.Epoch))
-                .Prepend((list?.Controller, list?.Epoch))
-                .Where(claim => claim is { Controller: { } name, Epoch: > 0 } && SafeName.IsSafe(name) && session.Senders.MayControl(name))
-                .OrderByDescending(static claim => claim.Epoch)
-                .FirstOrDefault()
-                .Controller
-                is { } highest
-                ? new AgentId(highest)
-                : null;
+    // A controller up to 0.4.0 that takes over leaves the list of the former one.
+    private static AgentId? InCharge(ProblemList? list, Dictionary<BulletinTopic, Bulletin> notices, SenderRules senders)
+    {
+        var name = list?.Controller;
+        var epoch = list?.Epoch ?? 0;
+        foreach (var notice in s_births.Select(topic => notices.GetValueOrDefault(topic)).OfType<Bulletin>())
+        {
+            if (
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } birth
+                && birth.Epoch > epoch
+                && SafeName.IsSafe(birth.Controller)
+                && senders.MayControl(birth.Controller)
+            )
+            {
+                name = birth.Controller;
+                epoch = birth.Epoch;
+            }
+        }
+
+        return name is null ? null : new AgentId(name);
     }
 }

@@ -55,7 +55,7 @@ internal sealed class ProblemWatch(Controller controller, Notifier notifier, Fun
         var reported = ProblemsOf(notifier.Alarms(isReported: true));
         if (due.IsOtherReporter || due.Notices.Count > 0 || !reported.SequenceEqual(due.Reported))
         {
-            await controller.AskAsync(Note, cancellationToken);
+            await controller.AskAsync((_, _) => Note(), cancellationToken);
         }
 
         Due? Check(ControllerCore core, Moment now)
@@ -68,14 +68,14 @@ internal sealed class ProblemWatch(Controller controller, Notifier notifier, Fun
             return isConnected() && Book.IsReviewed ? DueAt(core, now) : null;
         }
 
-        bool Note(ControllerCore core, Moment now)
+        bool Note()
         {
             Book.NoteReported(controller.Name, reported, due.Notices);
             return true;
         }
     }
 
-    private static List<FleetProblem> ProblemsOf(IEnumerable<AlarmChange> alarms) =>
+    private static List<FleetProblem> ProblemsOf(List<AlarmChange> alarms) =>
         [
             .. alarms
                 .OrderBy(static change => change.Source.Key, StringComparer.Ordinal)
