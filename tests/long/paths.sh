@@ -39,7 +39,7 @@ hash_check() {
 hash_code_of() {
   local programs=("${product_paths[@]}" brokers samples flame-edge tests/{FlameEdge.Testing,python,same-bits,tools} ':(glob)tests/*.*')
   case $1 in
-    fleet-faults* | fleet-month | live-pumps | live-weeks | live-year | many-runs | retained-faults)
+    fleet-faults* | fleet-month | fleet-upkeep | live-pumps | live-weeks | live-year | many-runs | retained-faults)
       hash_paths "${simulation_paths[@]}" tests/FlameEdge.Tests samples
       ;;
     *-kills* | kill-* | cluster-* | canoe-released | takeovers)

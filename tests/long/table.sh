@@ -16,6 +16,7 @@ cluster-once        kills      release      cluster-faults with one fault of eac
 config-released     released   release      An agent of each release accepts what fleet config posts
 dashboard           live       release      Tries every query of samples/monitoring with Prometheus
 docs                table      release      Runs the slow commands of the README, the docs and the samples
+fleet-upkeep        table      release      300 simulated fleets with new gateways, disks and backups list their true problems and versions
 fleet-faults-300    table      release      fleet-faults with 300 fleets
 fleet-kills         kills      release      Kills the agents, the controller and the broker of a fleet
 halls               fleet      release      Twelve real agents in three halls: each aggregator runs in its hall
@@ -122,6 +123,14 @@ fleet_faults() {
 # ./test long fleet-faults-300 [FIRST_SEED]
 fleet_faults_300() {
   fleet_faults "${1:-}" 300
+}
+
+# ./test long fleet-upkeep [FIRST_SEED [COUNT]]
+# ./test all has fixed seeds. Here each day has others by default. A failure prints its seed and events.
+fleet_upkeep() {
+  build tests/FlameEdge.Tests
+  export FLAMEEDGE_SEED=${1:-$(date -u +1%j000)} FLAMEEDGE_SEEDS=${2:-300}
+  run_explicit Tests -trait long=fleet-upkeep -showLiveOutput
 }
 
 # ./test long retained-faults

@@ -30,6 +30,12 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
 
     public SimulatedMonitor? Monitor { get; private set; }
 
+    /// <summary>Why its monitor refuses a model at the end of a trial; null if the fleet decides.</summary>
+    public string? TrialFault { get; set; }
+
+    /// <summary>The SHA-256 of the models that its monitor has refused, until they are withdrawn.</summary>
+    public IEnumerable<string> RefusedModels => Disk.RefusedModels.Keys;
+
     public SimulatedDisk Disk { get; private set; } = disk;
 
     public DeviceSettings Settings { get; private set; } = new();
@@ -57,10 +63,13 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         Line.Connect();
         var collector = new TelemetryCollector(_feed, Disk.State, fleet.Clock, static _ => { });
         await collector.ApplyAsync([Settings.Telemetry()], CancellationToken.None);
-        Monitor = Model is { } model ? new(fleet, new(name), Disk.State, model) : null;
+        Monitor = Model is { } model ? new(fleet, this, model) : null;
         var agent = new FleetAgent(Adapt(SetupOf(Line, collector)));
         _on = (agent, new(agent.RunAsync), collector);
     }
+
+    /// <summary>Puts an empty disk into it while it is off.</summary>
+    public void ChangeDisk() => Disk = new(Path.Combine(fleet.Folder, $"{name}-{_boots}"));
 
     /// <summary>Cuts its power.</summary>
     public Task SwitchOffAsync()

@@ -19,6 +19,9 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
     /// <summary>Those of them that had rounds of an aggregator.</summary>
     public ConcurrentQueue<JobKey> DeletedRounds { get; private init; } = [];
 
+    /// <summary>The simulation's own record of the models that the monitor has refused with this disk.</summary>
+    public ConcurrentDictionary<string, bool> RefusedModels { get; private init; } = [];
+
     /// <summary>What a power cut would leave now.</summary>
     public SimulatedDisk Copy() =>
         new(files)
@@ -26,6 +29,7 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
             State = new(State),
             Jobs = new(Jobs.Select(static job => KeyValuePair.Create(job.Key, new SimulatedStore(job.Value)))),
             Deleted = new(Deleted),
+            RefusedModels = RefusedModels,
             DeletedRounds = new(DeletedRounds),
         };
 

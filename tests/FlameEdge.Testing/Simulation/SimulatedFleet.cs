@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text;
 using FlameEdge.Channels;
@@ -48,6 +49,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
 
     /// <summary>The windows on which monitors compare a model at the end of its trial.</summary>
     public int TrialWindows { get; set; } = 100;
+
+    /// <summary>The SHA-256 of all models that a monitor has ever refused.</summary>
+    public ConcurrentBag<string> RefusedModels { get; } = [];
 
     public SimulatedReports Reports { get; } = new();
 

@@ -4,7 +4,6 @@ using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
-using FlameEdge.State;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
@@ -16,11 +15,11 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(10);
     private readonly BackgroundLoop _running;
 
-    public SimulatedMonitor(SimulatedFleet fleet, AgentId agent, IStateStore state, LearnedModelName name)
+    public SimulatedMonitor(SimulatedFleet fleet, Device device, LearnedModelName name)
     {
-        Models = new(state);
+        Models = new(device.Disk.State);
         Models.Use([name.ToString()]);
-        _running = new(token => RunAsync(fleet, agent, name, token));
+        _running = new(token => RunAsync(fleet, device, name, token));
     }
 
     public JobModels Models { get; }
@@ -32,14 +31,26 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _running.DisposeAsync();
 
-    private async Task RunAsync(SimulatedFleet fleet, AgentId agent, LearnedModelName name, CancellationToken cancellationToken)
+    private static TrialOutcome Judge(SimulatedFleet fleet, Device device, string hash)
+    {
+        var fault = device.TrialFault ?? fleet.TrialFault;
+        if (fault is not null)
+        {
+            device.Disk.RefusedModels[hash] = true;
+            fleet.RefusedModels.Add(hash);
+        }
+
+        return new(fault, fleet.TrialWindows);
+    }
+
+    private async Task RunAsync(SimulatedFleet fleet, Device device, LearnedModelName name, CancellationToken cancellationToken)
     {
         var watch = new JobModelWatch(
             Dataset,
             name,
             Models,
             static (file, _) => new OpenedFile(ContentExchange.HashOf(file)),
-            (_, _, _) => Task.FromResult(new TrialOutcome(fleet.TrialFault, fleet.TrialWindows)),
+            (_, tried, _) => Task.FromResult(Judge(fleet, device, ((OpenedFile)tried).Hash)),
             fleet.Clock
         );
         string? refused = null;
@@ -48,6 +59,11 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
         {
             try
             {
+                foreach (var hash in device.RefusedModels.Where(hash => Models.IsWithdrawn(name, hash)))
+                {
+                    device.Disk.RefusedModels.TryRemove(hash, out _);
+                }
+
                 var opened = await watch.PollAsync(cancellationToken) as OpenedFile;
                 Used = opened?.Hash ?? (watch.HasLeftModel ? null : Used);
                 refused = opened is null ? refused : null;
@@ -62,7 +78,7 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
             if (!json.AsSpan().SequenceEqual(posted))
             {
                 posted = json;
-                await fleet.Reports.PostAsync(new(agent, Dataset, string.Empty, LiveKind.Model), json, cancellationToken);
+                await fleet.Reports.PostAsync(new(new(device.Name), Dataset, string.Empty, LiveKind.Model), json, cancellationToken);
             }
 
             await Task.Delay(s_pollInterval, fleet.Clock, cancellationToken);

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
 
-/// <summary>The retained reports of monitors on their models, which a controller reads during a trial.</summary>
+/// <summary>The retained reports of monitors on their models, which a controller reads.</summary>
 internal sealed class SimulatedReports : ILiveBoard
 {
     private readonly Lock _gate = new();

@@ -90,6 +90,7 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         }
 
         await (drawn is null ? Task.CompletedTask : new OperatorStory(fleet, faults, _ledger, drawn).RunAsync());
+        new FleetRecord(fleet).RequireTruth();
         await DeleteAsync();
     }
 

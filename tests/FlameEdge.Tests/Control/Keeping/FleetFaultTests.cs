@@ -14,6 +14,8 @@ public sealed class FleetFaultTests
     // In seed 1002213 a restored controller begins a run during a trial. In seed 1002247 all gateways of a group are drained.
     public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247];
 
+    public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18)];
+
     [Theory]
     [MemberData(nameof(Seeds))]
     public Task Nothing_is_missing_when_the_right_controller_and_settings_are_back(int seed) => FaultStory.PlayAsync(seed);
@@ -22,16 +24,26 @@ public sealed class FleetFaultTests
     [MemberData(nameof(DrawnSeeds))]
     public Task Every_topology_keeps_its_versions_through_faults_and_commands(int seed) => FaultStory.PlayDrawnAsync(seed);
 
+    [Theory]
+    [MemberData(nameof(UpkeepSeeds))]
+    public Task The_problems_and_the_versions_in_use_are_those_of_the_simulation(int seed) => UpkeepStory.PlayAsync(seed);
+
     [Fact(Explicit = true)]
     [Trait("long", "fleet-faults")]
-    public async Task Nothing_is_missing_with_further_seeds()
+    public Task Nothing_is_missing_with_further_seeds() => PlaySeedsAsync(FaultStory.PlayDrawnAsync);
+
+    [Fact(Explicit = true)]
+    [Trait("long", "fleet-upkeep")]
+    public Task The_fleet_tells_the_truth_with_further_seeds() => PlaySeedsAsync(UpkeepStory.PlayAsync);
+
+    private static async Task PlaySeedsAsync(Func<int, Task> play)
     {
         var first = NumberIn("FLAMEEDGE_SEED", otherwise: 30);
         var count = NumberIn("FLAMEEDGE_SEEDS", otherwise: 1000);
         List<int> failed = [];
         foreach (var seed in Enumerable.Range(first, count))
         {
-            if (await Record.ExceptionAsync(() => FaultStory.PlayDrawnAsync(seed)) is { } error)
+            if (await Record.ExceptionAsync(() => play(seed)) is { } error)
             {
                 TestContext.Current.TestOutputHelper?.WriteLine(error.Message);
                 failed.Add(seed);
