@@ -245,6 +245,7 @@ internal sealed partial class DataAgreement(
         }
 
         _group.Answer(answer.Description, answer.Refused);
+        await _group.AwaitRingsLeavingAsync(cancellationToken);
     }
 
     private async Task<DataAnswer> MergeAsync(IReadOnlyList<SourceReport> devices, CancellationToken cancellationToken)
@@ -284,6 +285,7 @@ internal sealed partial class DataAgreement(
         Adopt(answer);
         answer ??= DataAnswer.Own;
         _group.Answer(answer.Description, answer.Refused);
+        await _group.AwaitRingsLeavingAsync(cancellationToken);
     }
 
     // The lowest member of a ring merges the reports. If there is an aggregator above, that member asks it on behalf of the ring.

@@ -11,6 +11,9 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>The upper side of an agreement. It collects the data reports of a group, and answers each one, even a late one.</summary>
 internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
+    // An answer and a presence note cross even a slow line in this time. After it, a ring only gets its first model twice.
+    private static readonly TimeSpan s_longestLeaving = TimeSpan.FromSeconds(10);
+
     private readonly ConcurrentDictionary<string, SourceReport> _reports = new(StringComparer.Ordinal);
     private readonly HashSet<(WorkerId Worker, long Incarnation)> _reported = [];
     private readonly Dictionary<WorkerId, Peer> _present = [];
@@ -150,6 +153,43 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         foreach (var (worker, _) in _reported)
         {
             Send(worker, message);
+        }
+    }
+
+    /// <summary>
+    /// Waits until the members that asked for their rings have left, as they do after <see cref="Answer"/>. A model that is sent before
+    /// would cross their lines in vain.
+    /// </summary>
+    public async Task AwaitRingsLeavingAsync(CancellationToken cancellationToken)
+    {
+        var leaving = _present
+            .Values.Where(peer => Ring is not null && _reported.Contains((peer.Worker, peer.Incarnation)))
+            .Select(static peer => peer.Worker)
+            .ToHashSet();
+        var start = time.GetTimestamp();
+        while (
+            leaving.Count > 0
+            && s_longestLeaving - time.GetElapsedTime(start) is var left
+            && left > TimeSpan.Zero
+            && await channel.NextAsync(left, cancellationToken) is { } item
+        )
+        {
+            if (item is MessageArrived arrived && DataMessage.HeadOf(arrived.Message)?.Step == DataHead.Report)
+            {
+                using (arrived)
+                {
+                    channel.LateReport?.Invoke(arrived);
+                }
+
+                continue;
+            }
+
+            if (item is PeerLeft)
+            {
+                leaving.Remove(item.Worker);
+            }
+
+            channel.Hold(item);
         }
     }
 

@@ -21,6 +21,9 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
     public FakeTimeProvider Time { get; } = new();
 
+    /// <summary>The share of the packets that are lost from now on.</summary>
+    public double Loss { get; set; } = loss;
+
     /// <summary>What the network says it can hold for one member.</summary>
     public (int Packets, long Bytes) Room { get; init; } = (int.MaxValue, long.MaxValue);
 
@@ -115,7 +118,7 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
                 // Every receiver has its own luck.
                 for (
                     var copies =
-                        _random.NextDouble() < loss ? 0
+                        _random.NextDouble() < Loss ? 0
                         : _random.NextDouble() < repeats ? 2
                         : 1;
                     copies > 0;

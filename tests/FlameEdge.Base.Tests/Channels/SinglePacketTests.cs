@@ -41,6 +41,27 @@ public sealed class SinglePacketTests
         Assert.Equal(isRepeated, network.BytesFrom(Fleet.Trainer(0)) > bytes + 1000);
     }
 
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(2, 2)]
+    public async Task A_model_with_the_receivers_address_replaces_the_lost_broadcast_of_its_own_round(int round, int received)
+    {
+        await using var network = new LossyNetwork(1, loss: 1, 0, 0);
+        var fleet = new Fleet(1);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), new());
+        await using var trainer = network.Join(fleet.TrainerEnd(0), new());
+        network.MeetAll();
+        var broadcast = aggregator.Channel.BroadcastAsync(MessageOf(60_000, 1), 1, CancellationToken.None);
+        await network.RunAsync(network.PassAsync(TimeSpan.FromMilliseconds(100)));
+        network.Loss = 0;
+
+        var copy = aggregator.Channel.SendAsync(Fleet.Trainer(0), MessageOf(60_000, round), CancellationToken.None);
+        await network.RunAsync(Task.WhenAll(broadcast, copy, network.PassAsync(TimeSpan.FromSeconds(5))));
+
+        await trainer.ReceivesAsync(received);
+        Assert.Equal(received, trainer.Messages.Count());
+    }
+
     private static async Task SendAsync(int seed, double loss, double repeats, int bytes, bool isBroadcast)
     {
         await using var network = new LossyNetwork(seed, loss, repeats, reorders: 0.5);

@@ -22,6 +22,10 @@ public sealed class DrawnLineTests(ITestOutputHelper output)
     public Task A_model_does_not_flood_a_slow_line(string graph, int bytes, string codec) =>
         PlayAsync(new(0, graph, bytes, codec, BytesPerSecond: 12_000, Loss: 0));
 
+    [Fact]
+    public Task A_ring_gets_its_first_model_once_although_its_leader_leaves_after_the_agreement_on_data() =>
+        PlayAsync(new(0, "hybrid", 30_000, "none", BytesPerSecond: 12_000, Loss: 0), mostTwice: 0);
+
     [Fact(Explicit = true)]
     [Trait("long", "drawn-lines")]
     public async Task Jobs_complete_with_further_seeds()
@@ -42,10 +46,10 @@ public sealed class DrawnLineTests(ITestOutputHelper output)
     private static int NumberIn(string variable, int otherwise) =>
         int.TryParse(Environment.GetEnvironmentVariable(variable), CultureInfo.InvariantCulture, out var number) ? number : otherwise;
 
-    private async Task PlayAsync(LineDraw draw)
+    private async Task PlayAsync(LineDraw draw, double mostTwice = 0.2)
     {
         await using var broker = await Mosquitto.StartAsync();
-        await using var job = new LineJob(broker, new VirtualClock());
+        await using var job = new LineJob(broker, new VirtualClock()) { AgreesOnData = true };
         var plan = draw.ToPlan();
         foreach (var worker in plan.Workers.Where(static worker => worker.Role.Value != "aggregator"))
         {
@@ -72,11 +76,12 @@ public sealed class DrawnLineTests(ITestOutputHelper output)
 
         Assert.Null(error);
         Assert.Equal("completed", job.Observer.End?.State);
+        Assert.NotNull(job.Observer.End?.Description);
         Assert.Equal(LineDraw.Rounds, job.Observer.Rounds.Max(static round => round.Round));
         Assert.All(job.Observer.Rounds.SelectMany(static round => round.Verdicts), static one =>
             Assert.Equal(Rounds.Verdict.Counted, one.Verdict)
         );
         Assert.All(job.Observer.Rounds, round => Assert.InRange(round.Seconds, 0, draw.Deadline.TotalSeconds));
-        Assert.InRange(twice, 0, draw.Loss > 0 ? double.MaxValue : 0.2);
+        Assert.InRange(twice, 0, draw.Loss > 0 ? double.MaxValue : mostTwice);
     }
 }

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Hosting;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
@@ -18,6 +19,12 @@ internal sealed class LineJob(Mosquitto broker, VirtualClock clock) : IAsyncDisp
 
     /// <summary>Where workers connect; by default at the broker.</summary>
     public Dictionary<WorkerId, int> Ports { get; } = [];
+
+    /// <summary>True if the workers agree on their classes before they train, as they do with files.</summary>
+    public bool AgreesOnData { get; init; }
+
+    /// <summary>Changes the options of a worker's agent.</summary>
+    public Action<WorkerId, MqttOptions> Configure { get; init; } = static (_, _) => { };
 
     public RecordingObserver Observer { get; set; } = new();
 
@@ -80,7 +87,9 @@ internal sealed class LineJob(Mosquitto broker, VirtualClock clock) : IAsyncDisp
     private async Task RunAsync(JobPlan plan, WorkerPlan worker, int features)
     {
         var port = Ports.GetValueOrDefault(worker.Id, broker.Port);
-        await using var fleet = new MqttFleet(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{port}") }, clock, Log);
+        var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{port}") };
+        Configure(worker.Id, options);
+        await using var fleet = new MqttFleet(options, clock, Log);
         var setup = new JobSetup
         {
             Plan = plan,
@@ -88,11 +97,35 @@ internal sealed class LineJob(Mosquitto broker, VirtualClock clock) : IAsyncDisp
             Roles = StandardRoles.Catalog(),
             Engines = [new SoftmaxEngine()],
             LoadAsync = (spec, _) => Task.FromResult(DataOf(spec.Id, features)),
+            Datasets = AgreesOnData ? new Files(features) : null,
             State = new MemoryStateStore(),
-            Backends = new Dictionary<string, IChannelBackend> { ["mqtt"] = fleet },
+            Backends = new Dictionary<string, IChannelBackend> { ["mqtt"] = fleet, ["tcp"] = fleet.Direct },
             Observer = Observer,
             Time = clock,
         };
         await new JobRunner(setup).RunAsync(TestContext.Current.CancellationToken);
+    }
+
+    // The reports name only one column, so that they stay small for any model.
+    private sealed class Files(int features) : IDescribedDatasets
+    {
+        public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+            Task.FromResult<DataReport?>(
+                new()
+                {
+                    Source = $"{dataset.Id}.csv",
+                    Label = "state",
+                    Labels = LabelKind.Names,
+                    Rows = Rows,
+                    Classes = [new("ok", Rows / Classes), new("worn", Rows / Classes)],
+                    Columns = [new() { Column = "temperature" }],
+                }
+            );
+
+        public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+            Task.FromResult(new DescribedRows(DataOf(dataset.Id, features), []));
+
+        public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+            Task.FromResult(description);
     }
 }

@@ -100,8 +100,8 @@ internal sealed class Outgoing
 
     public int HeldCount => Targets.Values.Count(target => target.IsHeld);
 
-    /// <summary>True if every receiver has the message or has refused it.</summary>
-    public bool IsSettled => Targets.Values.All(target => target.IsHeld || target.Refused is not null);
+    /// <summary>True if every receiver has the message, gets its own copy, or has refused it.</summary>
+    public bool IsSettled => Targets.Values.All(target => target.IsHeld || target.HasOwnCopy || target.Refused is not null);
 
     /// <summary>True if a present receiver still lacks the message.</summary>
     public bool IsOpen => Targets.Values.Any(target => target.IsOpen);

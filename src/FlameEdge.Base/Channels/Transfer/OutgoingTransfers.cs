@@ -60,6 +60,10 @@ internal sealed class OutgoingTransfers(
 
             _newest[message.Message.Kind] = message;
         }
+        else if (Backlogs.Counts(message.Message))
+        {
+            LeaveOutOfBroadcast(message.Message, message.Targets.Keys.First());
+        }
 
         _outgoing[message.Id] = message;
         _turns.Add(message);
@@ -155,6 +159,9 @@ internal sealed class OutgoingTransfers(
             case PacketKind.Refusal:
                 target.Refused = (RefusalReason)header.Flags;
                 break;
+            case PacketKind.Request or PacketKind.Hold or PacketKind.Probe when target.HasOwnCopy:
+                post(Packets.Gone(from, header));
+                return;
             case PacketKind.Hold:
                 target.Held(time.GetTimestamp());
                 break;
@@ -274,6 +281,21 @@ internal sealed class OutgoingTransfers(
         }
 
         return target;
+    }
+
+    // A receiver that has begun to fetch the broadcast continues, because on a line that often breaks only that one may ever finish.
+    private void LeaveOutOfBroadcast(Message copy, WorkerId receiver)
+    {
+        if (
+            _newest.GetValueOrDefault(copy.Kind) is { } broadcast
+            && broadcast.Message.Round == copy.Round
+            && broadcast.Targets.GetValueOrDefault(receiver) is { IsHeld: false, Credit: 0 } target
+        )
+        {
+            target.HasOwnCopy = true;
+            broadcast.Repace();
+            Review(broadcast);
+        }
     }
 
     private void NoteBusy(WorkerId from)

@@ -18,6 +18,9 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     /// <summary>True if the receiver has the whole message.</summary>
     public bool IsHeld { get; set; }
 
+    /// <summary>True if the receiver gets a copy with its own address instead of this broadcast.</summary>
+    public bool HasOwnCopy { get; set; }
+
     /// <summary>The reason why the receiver refused the message, or null.</summary>
     public RefusalReason? Refused { get; set; }
 
@@ -49,7 +52,7 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     public TimeSpan Pause { get; private set; } = repeatAfter;
 
     /// <summary>True if the receiver is present and still needs the message.</summary>
-    public bool IsOpen => IsPresent && !IsHeld && Refused is null;
+    public bool IsOpen => IsPresent && !IsHeld && !HasOwnCopy && Refused is null;
 
     /// <summary>Records an answer that shows progress.</summary>
     public void Advanced(long now)
