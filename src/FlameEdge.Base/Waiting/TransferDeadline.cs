@@ -15,6 +15,7 @@ internal sealed class TransferDeadline : IDisposable
     private readonly Func<long> _moved;
     private readonly long _first;
     private long _last;
+    private bool _wasBusy;
 
     /// <summary>Starts the timeout.</summary>
     /// <param name="moved">Returns the number of bytes that have moved so far.</param>
@@ -28,6 +29,12 @@ internal sealed class TransferDeadline : IDisposable
         _timer = time.CreateTimer(_ => Check(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _timer.Change(limit, Timeout.InfiniteTimeSpan);
     }
+
+    /// <summary>
+    /// True while a transfer runs that has a timeout of its own. One of its chunks may take longer than a period. A whole period follows
+    /// its end.
+    /// </summary>
+    public Func<bool> IsBusy { get; init; } = static () => false;
 
     /// <inheritdoc cref="Deadline.Token"/>
     public CancellationToken Token => _end.Token;
@@ -44,8 +51,10 @@ internal sealed class TransferDeadline : IDisposable
     private void Check()
     {
         var now = _moved();
-        var isMoving = now - _last >= LeastProgress && now - _first < MostBytes;
+        var isBusy = IsBusy();
+        var isMoving = (now - _last >= LeastProgress || isBusy || _wasBusy) && now - _first < MostBytes;
         _last = now;
+        _wasBusy = isBusy;
         try
         {
             if (isMoving)

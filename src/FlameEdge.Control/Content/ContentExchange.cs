@@ -25,10 +25,12 @@ public sealed class ContentExchange : IAsyncDisposable
     private const MessageKind Note = (MessageKind)19;
     private const MessageKind Difference = (MessageKind)20;
     private const int HashLength = 64;
-    private static readonly TimeSpan s_meetingBound = TimeSpan.FromSeconds(5);
 
     // Limits concurrent answers, because each may be a whole model.
-    private readonly SemaphoreSlim _answering = new(4);
+    private const int MaxAnswers = 4;
+    private static readonly TimeSpan s_meetingBound = TimeSpan.FromSeconds(5);
+
+    private readonly SemaphoreSlim _answering = new(MaxAnswers);
     private readonly ConcurrentDictionary<ContentRequest, bool> _asked = new();
     private readonly IChannel _channel;
     private readonly TimeProvider _time;
@@ -84,6 +86,9 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>The bytes that the channel has moved; zero if it does not count them.</summary>
     internal ChannelTraffic Traffic => (_channel as IMeteredChannel)?.Traffic ?? default;
+
+    /// <summary>True while content is on its way to a peer. The channel's timeouts end a transfer that has stalled.</summary>
+    internal bool IsSending => _answering.CurrentCount < MaxAnswers;
 
     /// <summary>The name of <paramref name="content"/>: SHA-256 in lower-case hex.</summary>
     public static string HashOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));

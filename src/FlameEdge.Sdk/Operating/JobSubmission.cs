@@ -22,7 +22,7 @@ internal static class JobSubmission
             Files = parcel.Files.Count == 0 ? null : parcel.Files,
         };
         // Only a deleted job has no status, so the result is not null.
-        return (await session.AskAsync(parcel.Job, desired, () => serving?.Traffic.Sent ?? 0, cancellationToken).ConfigureAwait(false))!;
+        return (await session.AskAsync(parcel.Job, desired, serving, cancellationToken).ConfigureAwait(false))!;
     }
 
     private static async Task<ContentExchange> ServeAsync(
@@ -35,7 +35,7 @@ internal static class JobSubmission
         var channel = await backend
             .OpenAsync(ContentEndpoint.OfAgent(parcel.Job, session.Self, session.Controller, 1), cancellationToken)
             .ConfigureAwait(false);
-        var exchange = new ContentExchange(channel, TimeProvider.System, (hash, _) =>
+        var exchange = new ContentExchange(channel, session.Time, (hash, _) =>
             new(parcel.Content.TryGetValue(hash, out var read) ? read() : (ReadOnlyMemory<byte>?)null)
         );
         await exchange.JoinAsync(cancellationToken).ConfigureAwait(false);

@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using FlameEdge.Channels;
+using FlameEdge.Channels.Transfer;
+using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
@@ -24,6 +26,10 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     // The wait for the operator's own message needs a limit, because a read-only operator never receives it.
     private static readonly TimeSpan s_longestEcho = TimeSpan.FromSeconds(2);
+
+    // The pause between two copies of a request. For a large request it doubles up to the second value.
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
     public AgentId Self => session.Agent;
 
@@ -139,11 +145,11 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
     /// <exception cref="TopologyException">The controller rejected the request.</exception>
     public Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, CancellationToken cancellationToken) =>
-        AskAsync(job, desired, static () => 0, cancellationToken);
+        AskAsync(job, desired, upload: null, cancellationToken);
 
     /// <inheritdoc cref="AskAsync(JobId, DesiredJob, CancellationToken)"/>
-    /// <param name="sent">Returns the bytes of the job's files that were sent so far. The timeout begins again while they grow.</param>
-    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, Func<long> sent, CancellationToken cancellationToken)
+    /// <param name="upload">Sends the job's files; null if it has none. The timeout begins again while they travel.</param>
+    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, ContentExchange? upload, CancellationToken cancellationToken)
     {
         var request = $"{Self.Value}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
         var json = FleetJson.Write(desired with { Request = request }, FleetJson.Default.DesiredJob);
@@ -155,9 +161,20 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
 
         var question = BulletinTopic.OfJob(job, Self, BulletinKind.Desired);
-        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, sent, cancellationToken))
+        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, upload, cancellationToken))
         {
             return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
+        }
+
+        if (upload is { Traffic.Sent: > 0 } && session.IsConnected)
+        {
+            throw new JobFailedException(
+                $"controller '{Controller}' began to fetch the job's files, but then did not answer within {timeout.TotalSeconds:0.#} s; "
+                    + $"check its log, and on a slow line raise {Names.Timeout}"
+            )
+            {
+                IsTimeout = true,
+            };
         }
 
         throw NoAnswer($", and may '{Self}' write to job/{job}/{Self}/desired");
@@ -209,7 +226,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         var json = FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion);
         var answers = BulletinTopic.OfFleet(Controller, BulletinKind.Event);
         static bool IsListing(Bulletin notice) => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null;
-        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, static () => 0, cancellationToken))
+        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, upload: null, cancellationToken))
         {
             return;
         }
@@ -230,7 +247,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             return answer?.Agent == agent && answer.IsRetired == (isRetired ?? answer.IsRetired);
         }
 
-        return await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsAnswer, static () => 0, cancellationToken)
+        return await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsAnswer, upload: null, cancellationToken)
             ? answer
             : null;
     }
@@ -258,12 +275,15 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         byte[] json,
         BulletinTopic answers,
         Func<Bulletin, bool> isAnswer,
-        Func<long> sent,
+        ContentExchange? upload,
         CancellationToken cancellationToken
     )
     {
         var isAnswered = false;
-        using var deadline = new TransferDeadline(timeout, Time, sent, cancellationToken);
+        using var deadline = new TransferDeadline(timeout, Time, () => upload?.Traffic.Sent ?? 0, cancellationToken)
+        {
+            IsBusy = IsUploading,
+        };
         try
         {
             await TaskGroup.RunAsync(deadline.Token, RepeatAsync, ListenAsync);
@@ -275,6 +295,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
         return isAnswered;
 
+        bool IsUploading() => upload is { IsSending: true };
+
         async Task ListenAsync(CancellationToken token) =>
             isAnswered = await session.Bulletin.WatchAsync(answers, token).AnyAsync(isAnswer, token);
 
@@ -282,10 +304,23 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         {
             try
             {
+                var isLarge = json.Length > Outgoing.LargeAboveBytes;
+                var pause = s_firstPause;
                 while (true)
                 {
                     await session.Bulletin.PostAsync(question, json, token);
-                    await Task.Delay(TimeSpan.FromSeconds(2), Time, token);
+                    long sent;
+                    do
+                    {
+                        // A controller that fetches files has the request.
+                        sent = upload?.Traffic.Sent ?? 0;
+                        await Task.Delay(pause, Time, token);
+                    } while (isLarge && (IsUploading() || upload?.Traffic.Sent > sent));
+
+                    pause =
+                        !isLarge ? pause
+                        : pause * 2 < s_longestPause ? pause * 2
+                        : s_longestPause;
                 }
             }
             catch (ChannelException refused)

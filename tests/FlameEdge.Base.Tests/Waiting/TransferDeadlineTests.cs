@@ -27,4 +27,21 @@ public class TransferDeadlineTests
         Assert.Equal(periods * s_limit, clock.Elapsed);
         Assert.True(deadline.Token.IsCancellationRequested);
     }
+
+    [Fact]
+    public void It_lasts_while_a_transfer_runs_and_for_a_whole_period_after_it()
+    {
+        var clock = new TestClock();
+        using var deadline = new TransferDeadline(s_limit, clock, static () => 0, TestContext.Current.CancellationToken)
+        {
+            IsBusy = () => clock.Elapsed < 3.5 * s_limit,
+        };
+
+        for (var period = 0; period < 100 && !deadline.IsOver; period++)
+        {
+            clock.Advance(s_limit);
+        }
+
+        Assert.Equal(5 * s_limit, clock.Elapsed);
+    }
 }
