@@ -156,7 +156,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
             Model = next.ContentHash(),
             Verdicts = outcome.Verdicts,
         };
-        result = _costs.AddTo(result, _rounds.LastOrDefault(), outcome.Traffic, _rounds.Sum(static round => round.Seconds));
+        var former = _rounds.LastOrDefault();
+        result = _costs.AddTo(result, former, outcome.Traffic, former?.ElapsedSeconds ?? _rounds.Sum(static round => round.Seconds));
         if (_evaluation is not null)
         {
             Trainer.Load(next.Values);
