@@ -277,16 +277,17 @@ play_eager() {
   write_job "$1" 100 'count: 10, quorum: 2, eager: true'
   start_line line "$4" "$slow_rate"
   start_line others-line $(($4 + 1)) 200000
-  run_mixed "$2" "$3" "mqtt://127.0.0.1:$4" "mqtt://127.0.0.1:$(($4 + 1))"
+  run_mixed "$2" "$3" "mqtt://127.0.0.1:$4" "mqtt://127.0.0.1:$(($4 + 1))" lags
   jq -e '.state == "completed" and (.rounds | length) == 10' "$folder/hub/result.json" >/dev/null || fail "$1: the job has not completed."
   jq -e '[.rounds[].verdicts[] | select(.worker == "trainer_0") | .verdict] | length > 0 and all(. != "counted")' \
     "$folder/hub/result.json" >/dev/null || fail "$1: the gateway was not asked, or it has kept up."
   require_predictions "$2"
 }
 
-# run_mixed AGGREGATOR TRAINERS GATEWAY_BROKER OTHERS_BROKER: waits until all workers have ended well.
+# run_mixed AGGREGATOR TRAINERS GATEWAY_BROKER OTHERS_BROKER [lags]: waits until all workers have ended well.
+# A released gateway that lags may miss the end behind its models, and stop with code 50. It does so with its own release's aggregator too.
 run_mixed() {
-  local name
+  local name code
   local -A processes
   start_workers "$2" "$3" gateway trainer_0
   processes[gateway]=$!
@@ -295,7 +296,13 @@ run_mixed() {
   start_workers "$1" "$url" hub aggregator_0
   processes[hub]=$!
   for name in hub others gateway; do
-    wait "${processes[$name]}" || fail "${folder##*/}: $name has ended with the code $?: $(tail -5 "$folder/$name.log")"
+    code=0
+    wait "${processes[$name]}" || code=$?
+    if [[ $name == gateway && $code == 50 && ${5:-} == lags && $2 != "$root" ]] && grep -q 'found no aggregator' "$folder/$name.log"; then
+      echo "${folder##*/}: the released gateway has missed the end of the job."
+    elif [ "$code" != 0 ]; then
+      fail "${folder##*/}: $name has ended with the code $code: $(tail -5 "$folder/$name.log")"
+    fi
   done
 }
 
