@@ -533,7 +533,12 @@ public abstract class TopAggregator : IRole
         IReadOnlyList<string> doubts =
             hasFailed ? []
             : divergence is not null ? [divergence]
-            : [.. UncountedWorkers.Doubts(_context, all), .. ModelDoubts.Of(_context, HasBegun ? _rounds[^1] : null, _start.Score)];
+            :
+            [
+                .. UncountedWorkers.Doubts(_context, all),
+                .. RoundCosts.Doubts(all),
+                .. ModelDoubts.Of(_context, HasBegun ? _rounds[^1] : null, _start.Score),
+            ];
         var state = hasFailed ? "failed" : "completed";
         var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
         var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_context.Job, _trainer, end))

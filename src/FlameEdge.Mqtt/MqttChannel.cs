@@ -13,7 +13,14 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt;
 
 /// <summary>A worker's end of a channel over MQTT. It maps the worker's presence and packets to topics.</summary>
-internal sealed partial class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IPeerMeteredChannel, IChannelDiagnostics, IPacketPort
+internal sealed partial class MqttChannel
+    : IChannel,
+        IPlacedChannel,
+        IMeteredChannel,
+        IPeerMeteredChannel,
+        IDirectChannel,
+        IChannelDiagnostics,
+        IPacketPort
 {
     // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
@@ -77,6 +84,8 @@ internal sealed partial class MqttChannel : IChannel, IPlacedChannel, IMeteredCh
     public ChannelDrops Drops => _exchange.Drops;
 
     public void CountInto(PeerMeter meter) => _exchange.CountInto(meter);
+
+    public bool HasDetourTo(WorkerId peer) => _direct?.HasDetourTo(peer) == true;
 
     public long PeakAssemblyBytes => _exchange.PeakAssemblyBytes;
 

@@ -12,4 +12,16 @@ public sealed record WorkerTraffic(string Worker, string Channel, long Sent, lon
     /// <summary>True if the worker is the aggregator of this channel. Missing otherwise.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAggregator { get; init; }
+
+    /// <summary>True if messages of this worker went through the broker, because a direct way was blocked. Missing otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasDetour { get; init; }
+
+    internal WorkerTraffic Plus(WorkerTraffic later) =>
+        this with
+        {
+            Sent = Sent + later.Sent,
+            Received = Received + later.Received,
+            HasDetour = HasDetour || later.HasDetour,
+        };
 }

@@ -11,13 +11,13 @@ internal static class RunCosts
     public static List<double> SecondsUntil(JobResult result) =>
         Accumulate(result, static (sum, round) => round.ElapsedSeconds ?? sum + round.Seconds);
 
-    /// <summary>The bytes in both directions from the start of the run until the end of each round, without local channels.</summary>
+    /// <summary>The bytes in both directions from the start of the run until the end of each round, without local ones.</summary>
     public static List<double> BytesUntil(JobResult result) => Accumulate(result, static (sum, round) => sum + Up(round) + Down(round));
 
-    /// <summary>The bytes upwards at all levels, without local channels.</summary>
+    /// <summary>The bytes upwards at all levels, without those that stayed local.</summary>
     public static long Up(RoundResult round) => round.Traffic is null ? round.BytesUp : Distant(round).Sum(static one => one.Up);
 
-    /// <summary>The bytes downwards at all levels, without local channels.</summary>
+    /// <summary>The bytes downwards at all levels, without those that stayed local.</summary>
     public static long Down(RoundResult round) => round.Traffic is null ? round.BytesDown : Distant(round).Sum(static one => one.Down);
 
     /// <summary>Writes the bytes of each channel if a run has several, and names the runs that have counted only a part.</summary>
@@ -36,7 +36,7 @@ internal static class RunCosts
                     Terminal.Cell(channel.Key),
                     Figures.Bytes(channel.Sum(static one => one.Up)),
                     Figures.Bytes(channel.Sum(static one => one.Down)),
-                    channel.Last().IsLocal ? "no, local" : "yes"
+                    ShareOf(channel)
                 );
             }
         }
@@ -50,6 +50,17 @@ internal static class RunCosts
         {
             output.WriteLine($"{name} is of an older version: it has only the top aggregator's bytes, and a model for all counts once");
         }
+
+        foreach (var (name, result) in runs)
+        {
+            if (CountUnmeasured(result) is > 0 and var count)
+            {
+                output.WriteLine(
+                    $"{name} lacks the bytes of {count} of its workers, so its totals are too low: "
+                        + "aggregators and rings up to 0.4.0 do not report them"
+                );
+            }
+        }
     }
 
     // An edited file may have null in place of a channel's bytes.
@@ -57,7 +68,29 @@ internal static class RunCosts
         round.Traffic?.Where(static one => one.Value is not null) ?? [];
 
     private static IEnumerable<ChannelBytes> Distant(RoundResult round) =>
-        Named(round).Select(static one => one.Value).Where(static one => !one.IsLocal);
+        Named(round).Select(static one => one.Value).Select(static one => one.IsLocal ? new(one.DetourUp, one.DetourDown) : one);
+
+    private static string ShareOf(IEnumerable<ChannelBytes> rounds) =>
+        !rounds.Last().IsLocal ? "yes"
+        : rounds.Sum(static one => one.DetourUp + one.DetourDown) is > 0 and var bytes ? $"{Figures.Bytes(bytes)}, direct way blocked"
+        : "no, local";
+
+    // An aggregator or a ring of 0.4.0 reports the verdicts on its workers, but not their bytes.
+    private static int CountUnmeasured(JobResult result)
+    {
+        if (result.Rounds is not [.., { WorkerTraffic: { } totals }])
+        {
+            return 0;
+        }
+
+        return result
+            .Rounds.Where(static round => round.Traffic is not null)
+            .SelectMany(static round => round.Verdicts)
+            .Where(static one => one.Verdict == Verdict.Counted)
+            .Select(static one => one.Worker)
+            .Except(totals.OfType<WorkerTraffic>().Select(static one => one.Worker), StringComparer.Ordinal)
+            .Count();
+    }
 
     private static List<double> Accumulate(JobResult result, Func<double, RoundResult, double> next)
     {

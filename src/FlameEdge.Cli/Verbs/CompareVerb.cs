@@ -4,6 +4,7 @@ using FlameEdge.Agent.Running;
 using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
+using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using Spectre.Console;
 
@@ -42,9 +43,7 @@ internal static class CompareVerb
         {
             List<(string Name, JobResult Result)> runs =
             [
-                .. FileSearch
-                    .ExpandPatterns(parsed.GetValue(folders)!)
-                    .Select(folder => (folder.TrimEnd('/', '\\'), JobResult.Read(Path.Combine(folder, "result.json")))),
+                .. FileSearch.ExpandPatterns(parsed.GetValue(folders)!).Select(folder => (folder.TrimEnd('/', '\\'), ResultIn(folder))),
             ]; // The argument is required.
             var output = parsed.InvocationConfiguration.Output;
             Terminal.Show(output, TableOf(runs));
@@ -59,6 +58,17 @@ internal static class CompareVerb
             return ExitCode.Ok;
         });
         return verb;
+    }
+
+    private static JobResult ResultIn(string folder)
+    {
+        var path = Path.Combine(folder, "result.json");
+        return !File.Exists(path) && File.Exists(Path.Combine(folder, "model.parameters"))
+            ? throw new DatasetException(
+                $"{folder} has a model, but no result.json, which 'job show --out' does not write. "
+                    + "For a job on a fleet, copy results/JOB from the state folder of the agent that ran its top aggregator."
+            )
+            : JobResult.Read(path);
     }
 
     private static void Plot(string file, List<(string Name, JobResult Result)> runs, string by)

@@ -15,6 +15,7 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     : IChannel,
         IMeteredChannel,
         IPeerMeteredChannel,
+        IDirectChannel,
         ISlowChannel
 {
     private readonly Queue<ChannelEvent> _held = [];
@@ -35,6 +36,8 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     public ChannelTraffic Traffic => (inner as IMeteredChannel)?.Traffic ?? default;
 
     public void CountInto(PeerMeter meter) => (inner as IPeerMeteredChannel)?.CountInto(meter);
+
+    public bool HasDetourTo(WorkerId peer) => (inner as IDirectChannel)?.HasDetourTo(peer) == true;
 
     public long ProgressOf(WorkerId peer) => (inner as ISlowChannel)?.ProgressOf(peer) ?? 0;
 

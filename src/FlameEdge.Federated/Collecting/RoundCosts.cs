@@ -13,6 +13,16 @@ internal sealed class RoundCosts(RoleContext context, ChannelName top)
     /// <summary>Rounds a duration to tenths of a millisecond, which keeps the records short.</summary>
     public static double SecondsOf(TimeSpan time) => Math.Round(time.TotalSeconds, 4);
 
+    /// <summary>Names each local channel whose bytes went through the broker in some rounds.</summary>
+    public static IEnumerable<string> Doubts(IReadOnlyList<RoundResult> rounds) =>
+        rounds
+            .SelectMany(static round => round.Traffic?.Where(static one => one.Value.DetourUp + one.Value.DetourDown > 0) ?? [])
+            .CountBy(static one => one.Key, StringComparer.Ordinal)
+            .Select(one =>
+                $"channel '{one.Key}' went through the broker in {one.Value} of {rounds.Count} rounds, because a direct way was blocked: "
+                + "the agents' logs name the address to open"
+            );
+
     /// <summary>Forgets the end of the last round, because another worker has recorded rounds since.</summary>
     public void Restart() => _lastEnd = null;
 
@@ -39,8 +49,7 @@ internal sealed class RoundCosts(RoleContext context, ChannelName top)
                 .AggregateBy(
                     static entry => (entry.Worker, entry.Channel),
                     (WorkerTraffic?)null,
-                    static (sum, entry) =>
-                        sum is null ? entry : sum with { Sent = sum.Sent + entry.Sent, Received = sum.Received + entry.Received }
+                    static (sum, entry) => sum?.Plus(entry) ?? entry
                 )
                 .Select(static sum => sum.Value!) // Each key has at least one entry.
                 .OrderBy(static sum => sum.Worker, StringComparer.Ordinal)
@@ -54,14 +63,19 @@ internal sealed class RoundCosts(RoleContext context, ChannelName top)
         return context
             .Job.Graph.Channels.Select(static channel => channel.Name)
             .Where(name => name == top || ends.Contains(name.Value))
-            .ToDictionary(
-                static name => name.Value,
-                name => new ChannelBytes(ends[name.Value].Sum(static end => end.Sent), ends[name.Value].Sum(static end => end.Received))
-                {
-                    IsLocal = BackendOf(name) is var backend and not "mqtt" && backend != BackendOf(top),
-                },
-                StringComparer.Ordinal
-            );
+            .ToDictionary(static name => name.Value, name => BytesOf(name, [.. ends[name.Value]]), StringComparer.Ordinal);
+    }
+
+    private ChannelBytes BytesOf(ChannelName name, List<WorkerTraffic> ends)
+    {
+        var isLocal = BackendOf(name) is var backend and not "mqtt" && backend != BackendOf(top);
+        var blocked = ends.FindAll(end => isLocal && end.HasDetour);
+        return new(ends.Sum(static end => end.Sent), ends.Sum(static end => end.Received))
+        {
+            IsLocal = isLocal,
+            DetourUp = blocked.Sum(static end => end.Sent),
+            DetourDown = blocked.Sum(static end => end.Received),
+        };
     }
 
     private string BackendOf(ChannelName name) =>

@@ -15,14 +15,14 @@ internal sealed class TrafficLedger(RoleContext context)
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Worker, string Channel), WorkerTraffic> _open = [];
     private readonly Dictionary<WorkerId, string> _lastReports = [];
-    private (string Channel, TrafficGauge Own, PeerMeter Peers)? _below;
+    private (string Channel, TrafficGauge Own, PeerMeter Peers, IDirectChannel? Direct)? _below;
 
     /// <summary>Creates the ledger of an aggregator. It measures both ends of the channel, so late workers count too.</summary>
     public static TrafficLedger Above(RoleContext context, IChannel below)
     {
         var peers = new PeerMeter();
         (below as IPeerMeteredChannel)?.CountInto(peers);
-        return new(context) { _below = (below.Endpoint.Channel.Value, new(below), peers) };
+        return new(context) { _below = (below.Endpoint.Channel.Value, new(below), peers, below as IDirectChannel) };
     }
 
     /// <summary>Adds bytes that other workers have measured. It ignores what the job has no worker or channel for.</summary>
@@ -87,7 +87,7 @@ internal sealed class TrafficLedger(RoleContext context)
 
     private void Measure()
     {
-        if (_below is not var (channel, gauge, peers))
+        if (_below is not var (channel, gauge, peers, direct))
         {
             return;
         }
@@ -96,7 +96,7 @@ internal sealed class TrafficLedger(RoleContext context)
         Enter(new(context.Worker.Id.Value, channel, own.Sent, own.Received) { IsAggregator = true });
         foreach (var (peer, bytes) in peers.Take())
         {
-            Enter(new(peer.Value, channel, Sent: bytes.Received, Received: bytes.Sent));
+            Enter(new(peer.Value, channel, Sent: bytes.Received, Received: bytes.Sent) { HasDetour = direct?.HasDetourTo(peer) == true });
         }
     }
 
@@ -105,13 +105,7 @@ internal sealed class TrafficLedger(RoleContext context)
         lock (_gate)
         {
             var key = (entry.Worker, entry.Channel);
-            _open[key] = _open.TryGetValue(key, out var known)
-                ? known with
-                {
-                    Sent = known.Sent + entry.Sent,
-                    Received = known.Received + entry.Received,
-                }
-                : entry;
+            _open[key] = _open.TryGetValue(key, out var known) ? known.Plus(entry) : entry;
         }
     }
 }

@@ -15,6 +15,9 @@ internal static class ModelDoubts
 
     private const string NoneArrived = "the last model has no score, because no held-out row was scored: add rows, or name an 'evaluation'";
 
+    private const string NoneInRings =
+        "the model has no score, because rings below an aggregator do not score their held-out rows: name an 'evaluation'";
+
     private const string OnlyInLoops =
         "the model has no score, because trainers send none with privacy or secureAggregation: see their logs";
     private const string NoLoopScores =
@@ -59,7 +62,12 @@ internal static class ModelDoubts
     private static string WhyNoScore(RoleContext context) =>
         context.Job.Model is { ScoresItself: true } ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
         : HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices
+        : !context.HasAllData && IsAboveRings(context) ? NoneInRings
         : NoneArrived;
+
+    private static bool IsAboveRings(RoleContext context) =>
+        context.FindChannel(FunctionTags.RingAllReduce) is null
+        && context.Job.Graph.Channels.Any(static channel => channel.Has(channel.Pair.First, FunctionTags.RingAllReduce));
 
     // An early stop that chooses the round before the last also gives equal hashes. An engine always trains the model that it gets.
     private static string[] OfChange(JobSpec job, RoundResult? last) =>

@@ -81,6 +81,9 @@ internal sealed record RingHead
 
     /// <summary>In <see cref="Done"/>, the bytes that it has received in that time.</summary>
     public long? Received { get; init; }
+
+    /// <summary>In <see cref="Done"/>, true if the sender reaches a member only through the broker; otherwise null.</summary>
+    public bool? HasDetour { get; init; }
 }
 
 /// <summary>Source-generated JSON for the ring's messages.</summary>

@@ -63,17 +63,19 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     public RingHead Done(string hash)
     {
         var bytes = _own.Take();
-        return Head(RingHead.Done) with { Hash = hash, Sent = bytes.Sent, Received = bytes.Received };
+        return Head(RingHead.Done) with { Hash = hash, Sent = bytes.Sent, Received = bytes.Received, HasDetour = HasDetour ? true : null };
     }
 
     /// <summary>At the coordinator: records the bytes that a member's head reports.</summary>
     public void NoteTraffic(WorkerId member, RingHead head) =>
-        _traffic.Add(head is { Sent: { } sent, Received: { } received } ? [EntryOf(member, new(sent, received))] : []);
+        _traffic.Add(
+            head is { Sent: { } sent, Received: { } received } ? [EntryOf(member, new(sent, received), head.HasDetour == true)] : []
+        );
 
     /// <summary>At the coordinator: returns the bytes of all members since the last call.</summary>
     public IReadOnlyList<WorkerTraffic> TakeTraffic()
     {
-        _traffic.Add([EntryOf(Self, _own.Take())]);
+        _traffic.Add([EntryOf(Self, _own.Take(), HasDetour)]);
         return _traffic.Take();
     }
 
@@ -127,6 +129,8 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
         await Inbox.DisposeAsync();
     }
 
-    private WorkerTraffic EntryOf(WorkerId member, ChannelTraffic bytes) =>
-        new(member.Value, channel.Endpoint.Channel.Value, bytes.Sent, bytes.Received);
+    private bool HasDetour => channel is IDirectChannel direct && Others.Any(direct.HasDetourTo);
+
+    private WorkerTraffic EntryOf(WorkerId member, ChannelTraffic bytes, bool hasDetour) =>
+        new(member.Value, channel.Endpoint.Channel.Value, bytes.Sent, bytes.Received) { HasDetour = hasDetour };
 }

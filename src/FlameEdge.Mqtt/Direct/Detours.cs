@@ -17,6 +17,15 @@ internal sealed partial class Detours(ChannelEndpoint endpoint, ILogger logger)
     /// <summary>True if packets for at least one peer go through the broker.</summary>
     public bool HasAny => _hasAny;
 
+    /// <summary>True if packets for this agent go through the broker.</summary>
+    public bool Has(AgentId agent)
+    {
+        lock (_gate)
+        {
+            return _isNamed.ContainsKey(agent);
+        }
+    }
+
     /// <summary>Records the way on which an agent's latest packet has come.</summary>
     /// <param name="agent">The sender.</param>
     /// <param name="obstacle">Why there is no direct connection; null if there is one.</param>

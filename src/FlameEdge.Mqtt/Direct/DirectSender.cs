@@ -16,6 +16,9 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
     /// <summary>True if a peer is reached only through the broker, so that the line to the broker sets the pace.</summary>
     public bool HasDetour => _detours.HasAny;
 
+    /// <inheritdoc cref="IDirectChannel.HasDetourTo"/>
+    public bool HasDetourTo(WorkerId peer) => HasDetour && endpoint.Placement.TryGetValue(peer, out var agent) && _detours.Has(agent);
+
     /// <summary>Notes the way on which an agent's packet has come.</summary>
     /// <remarks>
     /// A failed attempt to connect is no reason to warn: the peer may have ended, or may connect from its side. The way is blocked only if

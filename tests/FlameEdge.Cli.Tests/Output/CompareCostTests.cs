@@ -35,6 +35,46 @@ public sealed class CompareCostTests : IDisposable
         Assert.Contains(lines, static line => line.StartsWith("old is of an older version", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task The_totals_have_the_part_of_a_local_channel_that_went_through_the_broker()
+    {
+        var open = TreeRound(2, 600);
+        var traffic = open.Traffic!.ToDictionary(StringComparer.Ordinal);
+        traffic["hall"] = traffic["hall"] with { DetourUp = 3000, DetourDown = 1000 };
+
+        var lines = await CompareAsync(Save("tree", Result(TreeRound(1, 200) with { Traffic = traffic }, open)));
+
+        Assert.Contains("tree 0.5000 - - 2 9.0 kB 15.0 kB 600.00 s", lines, StringComparer.Ordinal);
+        Assert.Contains("tree hall 18.0 kB 18.0 kB 4.0 kB, direct way blocked", lines, StringComparer.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Verdict.Counted, true)]
+    [InlineData(Verdict.Absent, false)]
+    public async Task A_counted_worker_without_bytes_gets_a_note(Verdict below, bool isNoted)
+    {
+        var round = TreeRound(1, 200) with
+        {
+            Verdicts = [new() { Worker = "hall_0", Verdict = Verdict.Counted }, new() { Worker = "trainer_0", Verdict = below }],
+            WorkerTraffic = [new("hall_0", "plant", 2000, 4000)],
+        };
+
+        var lines = await CompareAsync(Save("tree", Result(round)));
+
+        Assert.Equal(isNoted, lines.Any(static line => line.StartsWith("tree lacks the bytes of 1 of", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task The_error_for_a_folder_with_only_a_model_says_where_a_fleet_has_the_result()
+    {
+        File.WriteAllText(_folder["model.parameters"], "");
+
+        var compared = await Outcome.OfAsync("compare", _folder.Path);
+
+        Assert.Equal(40, compared.Code);
+        Assert.Contains("copy results/JOB from the state folder", compared.Error, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("round", "round", 1, 2)]
     [InlineData("time", "time (min)", 200 / 60.0, 10)]
