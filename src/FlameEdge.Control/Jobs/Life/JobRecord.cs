@@ -135,6 +135,9 @@ internal sealed class JobRecord
     /// <summary>True once a monitor has named the job.</summary>
     public bool IsUsedLive { get; set; }
 
+    /// <summary>Until when the job counts as followed by a monitor; the latest time while one follows it. Null if none ever has.</summary>
+    public DateTimeOffset? FollowedUntil { get; set; }
+
     /// <summary>Counts all runs of the job from 1; 0 in the record of a controller that knows no results.</summary>
     public int Serial { get; set; }
 

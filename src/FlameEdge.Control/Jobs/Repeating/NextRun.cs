@@ -52,6 +52,7 @@ internal static class NextRun
         next.Results = former.Results;
         next.VersionLists = former.VersionLists;
         next.IsUsedLive = former.IsUsedLive;
+        next.FollowedUntil = former.FollowedUntil;
         if (JobText.ValueOf(next.Text, "fleet", Repeat) is not null && !JobText.OnlyScores(next.Text))
         {
             ChooseStart(next);

@@ -31,6 +31,9 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
             .Distinct()
             .ToLookup(static use => use.Result, static use => use.Name);
 
+    /// <summary>The jobs whose newest model an agent uses.</summary>
+    public HashSet<string> FollowedJobs() => [.. Uses().Where(static use => use.Name.Version is null).Select(static use => use.Name.Job)];
+
     /// <summary>True if an agent names this version.</summary>
     public bool IsPinned(string job, StoredVersion version) =>
         Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && version.Has(use.Name));

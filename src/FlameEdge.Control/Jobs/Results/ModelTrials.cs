@@ -18,14 +18,19 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
 
     // A new canary starts its day of trial again, so a canary is not replaced after a restart or a short loss.
     private static readonly TimeSpan s_longestLoss = TimeSpan.FromHours(1);
+
+    // A gateway with a new disk names no model until it has its configuration, and an empty broker shows no gateway until that connects.
+    private static readonly TimeSpan s_returnTime = TimeSpan.FromMinutes(10);
     private const int LongestReason = 200;
 
     /// <summary>Chooses the agents of each trial, and ends the trials that are decided.</summary>
     public void Step(IEnumerable<JobLife> jobs, Moment now, Effects effects)
     {
         ILookup<ResultRecord, string>? users = null;
+        var followed = offers.FollowedJobs();
         foreach (var life in jobs)
         {
+            var mayReturn = MayReturn(life.Record, followed.Contains(life.Record.Job), now, effects);
             foreach (var result in life.Record.Results)
             {
                 if (result.OnTrial is { Trial: { } trial } version)
@@ -34,14 +39,14 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
                     var job = life.Record.Job;
                     var tried = version.Predictor is { } hash ? LearnedModelName.Of(job, hash) : null;
                     List<string> own = [.. users[result].Order(StringComparer.Ordinal)];
-                    var needsVote = result.HasEarlier(life.Record) && own.Exists(agent => MayUseEarlier(agent, job, tried));
+                    var needsVote = result.HasEarlier(life.Record) && (mayReturn || own.Exists(agent => MayUseEarlier(agent, job, tried)));
                     var idle = tried is null ? [] : Count(trial, job, tried, needsVote);
                     Choose(trial, job, life.FleetSettings.Canary + idle.Count, own, now, effects);
                     Judge(
                         life.Record,
                         result,
                         version,
-                        new(trial, trial.Agents.Count(agent => !idle.Contains(agent)), own.Count > 0, needsVote),
+                        new(trial, trial.Agents.Count(agent => !idle.Contains(agent)), own.Count > 0 || needsVote, needsVote),
                         now
                     );
 
@@ -50,6 +55,20 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
                 }
             }
         }
+    }
+
+    // True for a while after the job's last monitor has gone.
+    private static bool MayReturn(JobRecord record, bool isFollowed, Moment now, Effects effects)
+    {
+        var latest = isFollowed ? DateTimeOffset.MaxValue : now.World + s_returnTime;
+        record.FollowedUntil = isFollowed || record.FollowedUntil > latest ? latest : record.FollowedUntil;
+        if (isFollowed || record.FollowedUntil is not { } until || until <= now.World)
+        {
+            return false;
+        }
+
+        effects.Due(until - now.World);
+        return true;
     }
 
     private static void Judge(JobRecord record, ResultRecord result, StoredVersion version, Ballot ballot, Moment now)

@@ -87,6 +87,19 @@ public sealed class ModelVoteTests
     }
 
     [Fact]
+    public void A_trial_outlasts_ten_minutes_in_which_no_gateway_names_the_job()
+    {
+        var job = OnTrial();
+
+        Array.ForEach(s_users, user => job.Fleet.Up(ScriptedFleet.Birth(user) with { Programs = [] }));
+        job.Fleet.Review().Pass(590).Restart();
+        Assert.Equal("12 Trial, 11 Current", job.Versions);
+
+        job.Fleet.Pass(10);
+        Assert.Equal("12 Current, 11 Accepted", job.Versions);
+    }
+
+    [Fact]
     public void A_gateway_with_a_model_is_the_better_canary()
     {
         var job = new RepeatingJob("""{"lease":"10s","repeat":"1d","canary":1}""", s_users);
