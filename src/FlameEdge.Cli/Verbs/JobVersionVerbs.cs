@@ -51,7 +51,11 @@ internal static class JobVersionVerbs
         if (!isJson && status.Withdrawn is { } withdrawn)
         {
             var hasCurrent = status.Versions?.Any(static version => version.State == VersionState.Current) != false;
-            output.WriteLine($"{string.Join(", ", withdrawn)}: withdrawn{(hasCurrent ? "" : "; the job has no current version now")}");
+            var result =
+                hasCurrent ? ""
+                : status.Trial?.Model is { } tried ? $"; no earlier version is left, so monitors take {tried} without a comparison"
+                : "; the job has no current version now";
+            output.WriteLine($"{string.Join(", ", withdrawn)}: withdrawn{result}");
         }
 
         JobViews.WriteStatus(output, status, isJson);

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Live.Classifying;
@@ -10,46 +11,44 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="tried">The model. It is disposed with this object.</param>
 internal sealed class MediaTrial(string hash, IWindowClassifier tried, TimeProvider time) : IDisposable
 {
-    private const int MaxWindows = 2000;
+    private const int MaxMessages = 5000;
 
     // A second network must not slow the monitor down.
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
     private readonly Lock _gate = new();
-    private readonly Queue<TrialWindow> _windows = [];
-    private long? _takenAt;
+    private readonly Queue<(string Level, HistoryRow Row, string Old, string? New)> _seen = [];
+    private readonly Dictionary<string, long> _takenAt = new(StringComparer.Ordinal);
     private bool _isDisposed;
 
     public string Hash => hash;
 
-    /// <summary>The messages that both models have seen.</summary>
-    public IReadOnlyList<TrialWindow> Windows
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return [.. _windows];
-            }
-        }
-    }
-
-    /// <summary>Classifies a message, unless the last one was less than a minute ago.</summary>
-    /// <param name="old">The class that the current model has given it.</param>
-    /// <param name="isUsual">True if it had no alarm.</param>
-    public void Take(MediaMessage media, string old, bool isUsual)
+    /// <summary>The messages of a device that both models have seen, oldest first.</summary>
+    public List<(HistoryRow Row, string Old, string? New)> Of(string level)
     {
         lock (_gate)
         {
-            if (_isDisposed || (_takenAt is { } last && time.GetElapsedTime(last) < s_pause))
+            return [.. _seen.Where(one => one.Level == level).Select(static one => (one.Row, one.Old, one.New))];
+        }
+    }
+
+    /// <summary>Classifies a message, unless one of the same class came less than a minute ago. So rare defects are not missed.</summary>
+    /// <param name="level">The device as a topic level.</param>
+    /// <param name="row">The message's row in the history.</param>
+    /// <param name="old">The class that the current model has given it.</param>
+    public void Take(string level, HistoryRow row, MediaMessage media, string old)
+    {
+        lock (_gate)
+        {
+            if (_isDisposed || (_takenAt.TryGetValue(old, out var last) && time.GetElapsedTime(last) < s_pause))
             {
                 return;
             }
 
-            _takenAt = time.GetTimestamp();
-            _windows.Enqueue(new([]) { Classes = (old, ClassOf(media)), IsUsual = isUsual });
-            if (_windows.Count > MaxWindows)
+            _takenAt[old] = time.GetTimestamp();
+            _seen.Enqueue((level, new(row.Time, [], row.IsUnusual), old, ClassOf(media)));
+            if (_seen.Count > MaxMessages)
             {
-                _windows.Dequeue();
+                _seen.Dequeue();
             }
         }
     }

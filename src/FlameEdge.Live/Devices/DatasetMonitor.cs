@@ -326,7 +326,7 @@ internal sealed class DatasetMonitor : IWindowObserver
 
         // A network may take long, and the alarms of all datasets wait while a turn waits for the lock.
         var (named, why) = _model.ClassOf(media, LevelOf(device));
-        var isUsual = false;
+        (string Level, HistoryRow Row)? taken = null;
         lock (_gate)
         {
             var utc = _time.GetUtcNow();
@@ -337,7 +337,7 @@ internal sealed class DatasetMonitor : IWindowObserver
 
             if (sender.Take(media.Summary, named, _model, Now, utc) is { } row)
             {
-                isUsual = !row.IsUnusual;
+                taken = (sender.Level, row);
                 foreach (var values in media.Rows)
                 {
                     Recent.Add(sender.Level, row with { Values = values }, Now);
@@ -353,9 +353,9 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
 
         Hurry();
-        if (named is { Class: var old })
+        if (named is { Class: var old } && taken is { } kept)
         {
-            Model.Trial?.Take(media, old, isUsual);
+            Model.Trial?.Take(kept.Level, kept.Row, media, old);
         }
     }
 

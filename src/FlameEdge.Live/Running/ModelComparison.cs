@@ -46,14 +46,28 @@ internal sealed class ModelComparison(DatasetMonitor monitor, IWindowHistory his
         var from = now - LiveHistory.Remembered;
         var states = new StateHistory(host.State, monitor.Terms.Dataset);
         var answers = (await labelled.LoadAsync(cancellationToken)).Answers.ToLookup(static one => one.Device, StringComparer.Ordinal);
-        List<TrialWindow> windows = [.. monitor.Model.Trial?.Windows ?? []];
+        List<TrialWindow> windows = [];
         foreach (var level in monitor.Overview.Levels().TakeWhile(_ => windows.Count < MaxWindows))
         {
             var rows = await ReadAsync(level, from, now, cancellationToken);
-            windows.AddRange(TrialWindow.Of(level, rows, await states.ReadAsync(level, from, now, cancellationToken), [.. answers[level]]));
+            var known = await states.ReadAsync(level, from, now, cancellationToken);
+            windows.AddRange(TrialWindow.Of(level, rows, known, [.. answers[level]]));
+            if (monitor.Model.Trial?.Of(level) is { Count: > 0 } seen)
+            {
+                // People may have called an alarm false since.
+                var usual = monitor.Recent.With(rows, level, from, now).Where(static row => !row.IsUnusual).Select(TimeOf).ToHashSet();
+                var marked = seen.Select(one => one.Row with { IsUnusual = one.Row.IsUnusual && !usual.Contains(TimeOf(one.Row)) });
+                windows.AddRange(
+                    TrialWindow
+                        .Of(level, marked, known, [.. answers[level]])
+                        .Zip(seen, static (window, one) => window with { Classes = (one.Old, one.New) })
+                );
+            }
         }
 
         return windows;
+
+        static long TimeOf(HistoryRow row) => row.Time.ToUnixTimeMilliseconds();
     }
 
     private async Task<TrialOutcome> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)

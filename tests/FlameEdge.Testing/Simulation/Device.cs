@@ -33,8 +33,11 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
     /// <summary>Why its monitor refuses a model at the end of a trial; null if the fleet decides.</summary>
     public string? TrialFault { get; set; }
 
-    /// <summary>The SHA-256 of the models that its monitor has refused, until they are withdrawn.</summary>
+    /// <summary>The SHA-256 of the models that its monitor has refused, until they are withdrawn or used.</summary>
     public IEnumerable<string> RefusedModels => Disk.RefusedModels.Keys;
+
+    /// <summary>True if its monitor had no model when it last ran.</summary>
+    public bool HasNoModel { get; set; }
 
     public SimulatedDisk Disk { get; private set; } = disk;
 

@@ -16,7 +16,7 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
     public Action<Bulletin>? SignDelivered { get; set; }
 
     /// <summary>Gets each request to repeat, with the agent that is asked.</summary>
-    public event Action<AgentId>? Asked;
+    public Action<AgentId>? Asked { get; set; }
 
     /// <summary>True while no agent receives requests to repeat, as agents of 0.4.0 do not.</summary>
     public bool LosesRequests { get; set; }

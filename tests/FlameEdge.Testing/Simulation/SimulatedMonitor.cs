@@ -66,6 +66,8 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
 
                 var opened = await watch.PollAsync(cancellationToken) as OpenedFile;
                 Used = opened?.Hash ?? (watch.HasLeftModel ? null : Used);
+                device.Disk.RefusedModels.TryRemove(Used ?? string.Empty, out _);
+                device.HasNoModel = Used is null;
                 refused = opened is null ? refused : null;
             }
             catch (ModelMismatchException error)

@@ -22,7 +22,7 @@ internal static class VersionRequests
         var found = (
             from result in record.Results
             from version in result.Versions
-            where name.Version is null ? IsUndecided(result, version) : version.Has(name)
+            where name.Version is null ? version == (result.OnTrial ?? result.WithoutVote) : version.Has(name)
             select (Result: result, Version: version)
         ).ToList();
         if (found.Count == 0)
@@ -41,7 +41,12 @@ internal static class VersionRequests
             : string.Empty;
 
     private static bool IsUndecided(ResultRecord result, StoredVersion version) =>
-        version == result.OnTrial || version == result.WithoutVote;
+        version == result.OnTrial
+        || (
+            version.HasNoVote
+            && result.Versions.IndexOf(version) < result.Versions.FindIndex(static one => one.State == VersionState.Accepted)
+        )
+        || version == result.WithoutVote;
 
     private static string? Accept(JobRecord record, List<(ResultRecord Result, StoredVersion Version)> found)
     {

@@ -10,7 +10,7 @@ internal static class ModelChecks
 {
     private const int LongestReason = 300;
 
-    /// <summary>The trials that have ended without a vote, and on which no operator has decided.</summary>
+    /// <summary>The jobs whose last finished trial had no vote, unless an operator has decided since.</summary>
     public static IEnumerable<ModelProblem> OfJobs(IEnumerable<JobLife> jobs) =>
         from life in jobs
         let job = life.Record.Job
@@ -34,8 +34,15 @@ internal static class ModelChecks
             var job = note.Job();
             if (note.Fault() is { } fault && !IsFetching(note, offers))
             {
-                var remedy = job is null ? "Replace the file" : $"Run the job '{job}' again";
+                var remedy = job is null
+                    ? "A model that it has already loaded stays until its next start. Replace the file"
+                    : $"Run the job '{job}' again";
                 var text = $"the monitor cannot use its model: {Cut(fault)}. {remedy}, or correct the monitor's settings";
+                yield return new(ModelProblem.Unusable, job, agent.Name, dataset, text);
+            }
+            else if (job is not null && note.Used() is null && offers.HasNoneLeft(agent, job))
+            {
+                var text = $"the monitor has no model, because all versions of '{job}' are withdrawn or refused. Run the job again";
                 yield return new(ModelProblem.Unusable, job, agent.Name, dataset, text);
             }
             else if (job is not null && offers.CurrentOf(agent, job) is { } current && note.Objection(current) is { } why)

@@ -45,6 +45,10 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
     public string? CurrentOf(SeenAgent agent, string job) =>
         NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [{ Offered: { } offered }] ? offered.NameIn(job) : null;
 
+    /// <summary>True if an agent follows a job whose versions for it were all withdrawn or refused.</summary>
+    public bool HasNoneLeft(SeenAgent agent, string job) =>
+        NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [{ Newest: null }];
+
     /// <summary>After a revert, the agents whose monitors return at once only to their own previous model; null for none.</summary>
     public IReadOnlyList<string>? OlderMonitors(JobRecord record)
     {
@@ -83,13 +87,16 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
                 {
                     currents[name.ToString()] = current;
                 }
-
-                // A monitor keeps the model of a deleted job until the new job has one.
-                left.AddRange(DroppedOf(name.Job).Index());
             }
             else if (name.Version is null && Refusal(name.Job, results) is { } why)
             {
                 refusals[name.ToString()] = why;
+            }
+
+            // A monitor keeps the model of a deleted job until the new job has had one.
+            if (models.ContainsKey(name.ToString()) || results.Exists(static result => result.Find(VersionState.Withdrawn) is not null))
+            {
+                left.AddRange(DroppedOf(name.Job).Index());
             }
         }
 

@@ -115,7 +115,7 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
                 trial.Refused[agent] = RetainedForm.Cut(why, LongestReason) ?? why;
                 trial.Taken.Remove(agent);
             }
-            else if (notes.Exists(note => note.Accepts(tried) || (!needsVote && note.Used() == tried)))
+            else if (!notes.Exists(StillTries) && notes.Exists(note => note.Accepts(tried) || (!needsVote && note.Used() == tried)))
             {
                 trial.Taken.Add(agent);
                 trial.Refused.Remove(agent);
@@ -132,6 +132,9 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
         }
 
         return idle;
+
+        // The monitors of a gateway end their trials one after another.
+        bool StillTries(ModelNote note) => note is { Verdicts: not null, Trial: { Waiting: null } open } && open.Model == tried;
 
         bool CannotCompare(ModelNote note) =>
             note.Used() == tried || note.Fault() is not null || (note.Trial is { Waiting: not null } waiting && waiting.Model == tried);

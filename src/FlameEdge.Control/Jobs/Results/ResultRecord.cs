@@ -53,7 +53,7 @@ internal sealed class ResultRecord
     [JsonIgnore]
     public StoredVersion? Newest => Versions.Find(static version => version.IsUsable);
 
-    /// <summary>The newest version, if its trial has ended without a vote.</summary>
+    /// <summary>The newest version, if the last trial that has ended had no vote.</summary>
     [JsonIgnore]
     public StoredVersion? WithoutVote =>
         Versions.Find(static version => version.State != VersionState.Unfinished) is { HasNoVote: true } newest ? newest : null;

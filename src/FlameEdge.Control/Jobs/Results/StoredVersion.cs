@@ -37,7 +37,7 @@ internal sealed class StoredVersion
     /// <summary>The size of the predictor, or else of the checkpoint; 0 if that is not known.</summary>
     public long Bytes { get; set; }
 
-    /// <summary>True if it is refused because its trial has ended without a vote.</summary>
+    /// <summary>True if its trial has ended without a vote, or if it is on trial after such a version.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoVote { get; set; }
 

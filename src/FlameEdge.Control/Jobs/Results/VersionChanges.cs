@@ -27,6 +27,8 @@ internal static class VersionChanges
                 continue;
             }
 
+            var lacksVote = result.WithoutVote is not null;
+
             // With no other version, the one on trial is the model that monitors already use.
             if (result is { OnTrial: { } replaced, Current: not null })
             {
@@ -39,6 +41,7 @@ internal static class VersionChanges
             {
                 State = isTried ? VersionState.Trial : VersionState.Accepted,
                 Trial = isTried ? new() { Since = now } : null,
+                HasNoVote = isTried && lacksVote,
                 Serial = record.Serial,
                 Time = record.OverSince,
                 Score = result.Run.Score,
@@ -71,6 +74,7 @@ internal static class VersionChanges
     {
         Restore(record, version);
         version.Become(VersionState.Accepted);
+        result.Versions.ForEach(static one => one.HasNoVote = false);
         result.Refusal = null;
     }
 

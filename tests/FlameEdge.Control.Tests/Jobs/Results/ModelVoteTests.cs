@@ -68,6 +68,52 @@ public sealed class ModelVoteTests
         Assert.Empty(job.Fleet.Core.ModelProblems());
     }
 
+    [Theory]
+    [InlineData(true, "12 Current, 11 Accepted")]
+    [InlineData(false, "12 Refused, 11 Current")]
+    public void A_gateway_votes_only_when_all_its_monitors_have_ended_their_trials(bool accepts, string versions)
+    {
+        var job = OnTrial();
+        job.Say("u1", $$"""{"model":"{{Name(11)}}","verdicts":[],"trial":{"model":"{{Name(12)}}"} }""");
+
+        job.Say("u1", $$"""{"model":"{{Name(12)}}","verdicts":[{"model":"{{Name(12)}}","accepts":true}]}""", dataset: "fans");
+        Assert.Equal("12 Trial, 11 Current", job.Versions);
+
+        job.Vote("u1", 12, accepts, used: accepts ? 12 : 11);
+        Assert.Equal(versions, job.Versions);
+    }
+
+    [Theory]
+    [InlineData(12, """{"state":"accepted"}""", 12)]
+    [InlineData(13, """{"state":"accepted"}""", 13)]
+    [InlineData(13, """{"state":"accepted","version":"0000000c"}""", 12)]
+    public void The_problem_of_a_missing_vote_outlasts_the_next_run(int learned, string request, int current)
+    {
+        var job = OnTrial();
+        job.Fleet.Pass(7 * Day).Review();
+        job.Complete(3);
+        job.Make(learned);
+        Assert.Contains($"job accept {Name(learned)}", Assert.Single(job.Fleet.Core.ModelProblems()).Text, StringComparison.Ordinal);
+
+        job.Send(request);
+
+        Assert.Equal(Name(current), job.Status.Model);
+        Assert.Empty(job.Fleet.Core.ModelProblems());
+    }
+
+    [Fact]
+    public void A_monitor_that_a_revert_has_left_without_a_model_is_a_problem()
+    {
+        var job = OnTrial();
+        job.Send("""{"state":"withdrawn","version":"0000000c"}""");
+        job.Send("""{"state":"withdrawn","version":"0000000b"}""");
+
+        job.Say("u2", """{"model":"demo","verdicts":[],"waiting":"it was taken back"}""");
+
+        var problem = Assert.Single(job.Fleet.Core.ModelProblems());
+        Assert.Equal((ModelProblem.Unusable, "u2"), (problem.Kind, problem.Agent));
+    }
+
     [Fact]
     public void No_vote_is_needed_if_no_monitor_can_use_the_earlier_version()
     {

@@ -14,7 +14,8 @@ public sealed class FleetFaultTests
     // In seed 1002213 a restored controller begins a run during a trial. In seed 1002247 all gateways of a group are drained.
     public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247];
 
-    public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18)];
+    // In seed 1161 two backups are restored, and all versions are withdrawn between them.
+    public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18), 1161];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -17,12 +17,32 @@ internal sealed class FleetRecord(SimulatedFleet fleet)
     /// <summary>The versions that an operator has withdrawn.</summary>
     public HashSet<string> Withdrawn { get; } = [];
 
+    /// <summary>The groups whose last finished trial had no vote.</summary>
+    public HashSet<string?> WithoutVote { get; set; } = [];
+
     private IReadOnlyList<JobVersion> Versions => fleet.Status?.Versions ?? [];
+
+    /// <summary>Notes the trials that have ended. Call it after each event.</summary>
+    public void NoteTrials()
+    {
+        foreach (var newest in Versions.Where(static one => one.State != VersionState.Unfinished).DistinctBy(static one => one.Group))
+        {
+            if (newest.State == VersionState.Refused && !fleet.RefusedModels.Any(hash => NameOf(hash) == newest.Name))
+            {
+                WithoutVote.Add(newest.Group);
+            }
+            else if (newest.State != VersionState.Trial)
+            {
+                WithoutVote.Remove(newest.Group);
+            }
+        }
+    }
 
     /// <summary>Lets two minutes pass, and compares.</summary>
     public void RequireTruth()
     {
         fleet.Pass(TimeSpan.FromMinutes(2));
+        NoteTrials();
         var connected = fleet.Devices.FindAll(static device => device.IsOn);
         var shown = $"[{string.Join(", ", Versions.Select(static one => $"{one.Group} {one.Name} {one.State} {one.Gateways}"))}]\n{fleet}";
         foreach (var version in Versions)
@@ -76,8 +96,19 @@ internal sealed class FleetRecord(SimulatedFleet fleet)
             yield return $"{ProblemKinds.RefusedModel} {device.Name}";
         }
 
-        var newest = Versions.Where(static one => one.State != VersionState.Unfinished).DistinctBy(static one => one.Group);
-        if (newest.Any(one => one.State == VersionState.Refused && !fleet.RefusedModels.Any(hash => NameOf(hash) == one.Name)))
+        foreach (var device in fleet.Devices.Where(IsFollower).Except(Excused).Where(static device => device.HasNoModel))
+        {
+            if (
+                Versions.Where(one => (one.Group ?? device.Hall) == device.Hall && one.State != VersionState.Unfinished).ToList()
+                    is [_, ..] own
+                && !own.Exists(VersionLedger.IsUsable)
+            )
+            {
+                yield return $"{ProblemKinds.UnusableModel} {device.Name}";
+            }
+        }
+
+        if (WithoutVote.Count > 0)
         {
             yield return $"{ProblemKinds.NoVote} ";
         }

@@ -15,7 +15,7 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
     private readonly FleetRecord _record = new(fleet);
     private readonly Dictionary<string, string> _replaced = [];
     private readonly List<string> _drained = [];
-    private readonly List<SimulatedStore> _backups = [];
+    private readonly List<(SimulatedStore State, HashSet<string?> WithoutVote)> _backups = [];
     private int _runs;
 
     private Device? Away => _record.Lost.Union(_record.Excused).FirstOrDefault();
@@ -67,6 +67,7 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
             );
             await happen();
             fleet.Pass(faults.Any([1, 2, 6]) * fleet.Tick);
+            _record.NoteTrials();
             if (count % 6 == 5)
             {
                 _record.RequireTruth();
@@ -80,7 +81,8 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
         fleet.Submit(job with { LearningRate = job.LearningRate + (++_runs / 64.0) });
         fleet.PassUntil(() => fleet.Status is { State: JobPhase.Completed or JobPhase.Failed } status && status.Generation != before);
         fleet.Pass(s_monitorTime);
-        _backups.Add(new(fleet.ControllerState));
+        _record.NoteTrials();
+        _backups.Add((new(fleet.ControllerState), [.. _record.WithoutVote]));
     }
 
     // Each monitor judges by itself, so one may refuse a version that the others accept.
@@ -118,7 +120,12 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
             versions?.Where(static one => one.State == VersionState.Withdrawn).Select(static one => one.Name);
     }
 
-    private Task RestoreAsync() => RestartAsync(new(faults.Any(_backups)));
+    private Task RestoreAsync()
+    {
+        var backup = faults.Any(_backups);
+        _record.WithoutVote = [.. backup.WithoutVote];
+        return RestartAsync(new(backup.State));
+    }
 
     private async Task RestartAsync(SimulatedStore state)
     {

@@ -7,10 +7,10 @@ namespace FlameEdge.Tests.Live.Classifying;
 public sealed class MediaTrialTests
 {
     [Theory]
-    [InlineData("good", null)]
     [InlineData("scratch", "it gives another class to 3 of the last 3 windows of 'good'")]
-    [InlineData(null, "it has no answer for 3 of the last 3 windows")]
-    public void Networks_that_take_no_stored_rows_are_compared_on_one_picture_a_minute(string? answer, string? fault)
+    [InlineData("good", "it gives another class to 1 of the last 1 windows of 'scratch'")]
+    [InlineData(null, "it has no answer for 4 of the last 4 windows")]
+    public void Networks_that_take_no_stored_rows_are_compared_on_one_picture_of_each_class_a_minute(string? answer, string fault)
     {
         var time = new FakeTimeProvider();
         using var current = new Network("good");
@@ -18,13 +18,20 @@ public sealed class MediaTrialTests
         using var trial = new MediaTrial("hash", tried, time);
         for (var second = 0; second < 150; second++)
         {
-            trial.Take(new Photo(), "good", isUsual: true);
+            trial.Take("camera", new(time.GetUtcNow(), [1], second == 10), new Photo(), second == 10 ? "scratch" : "good");
             time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        var judge = new TrialJudge(current, tried, ["scratch"]);
+        var windows = trial
+            .Of("camera")
+            .Select(static one => new TrialWindow([])
+            {
+                Classes = (one.Old, one.New),
+                IsUsual = !one.Row.IsUnusual,
+                Alarm = one.Row.IsUnusual ? ("camera", one.Row.Time) : null,
+            });
 
-        Assert.Equal((fault, 3), (judge.Fault([], [], [.. trial.Windows, new([1]) { IsUsual = true }]), judge.Compared));
+        Assert.StartsWith(fault, new TrialJudge(current, tried, ["scratch"]).Fault([], [], [.. windows]), StringComparison.Ordinal);
     }
 
     private sealed class Photo : MediaMessage
