@@ -25,7 +25,7 @@ internal static class JobNotes
             Job = record.Job,
             Generation = record.Generation,
             State = record.Phase,
-            Reason = RetainedForm.Cut(life.Progress.Reason, LongestReason),
+            Reason = RetainedForm.Cut(RunNotes.WithVersion(life.Progress.Reason, record), LongestReason),
             Round = record.Round,
             Rounds = life.Job?.Rounds.Count ?? 0,
             IsLive = JobText.IsLive(record.Text) ? true : null,

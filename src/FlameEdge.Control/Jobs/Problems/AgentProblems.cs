@@ -40,7 +40,9 @@ internal static class AgentProblems
         {
             Kind = ProblemKinds.Lost,
             Agent = agent,
-            Text = $"the agent is lost; check its power and its network. If it is gone for good, run 'flame-edge fleet forget {agent}'",
+            Text =
+                "the agent is lost; check its power and its network. "
+                + $"If it is gone for good, run 'flame-edge fleet replace {agent} NEW' or 'flame-edge fleet forget {agent}'",
         };
 
     /// <summary>Why an agent is not lost; null if it is lost, or if the controller has not seen it since its own start.</summary>

@@ -11,8 +11,10 @@ internal static class JobNotices
 
     public static IEnumerable<JobNotice> Find(ControllerCore core)
     {
-        foreach (var record in core.Lives.Values.Select(static life => life.Record))
+        foreach (var life in core.Lives.Values)
         {
+            var record = life.Record;
+
             // A version that a later run has replaced during its trial is refused too, but is not the newest.
             // A version without a vote is reported as a problem.
             foreach (var result in record.Results)
@@ -25,7 +27,8 @@ internal static class JobNotices
                 }
             }
 
-            if (record.Outcome is null)
+            // The warning names the run's version.
+            if (record.Outcome is null || life.IsCheckpointArriving || life.Progress.IsMakingModel)
             {
                 continue;
             }
@@ -33,7 +36,13 @@ internal static class JobNotices
             var doubts = RunNotes.Doubts(record, isCompleted: record.Outcome == JobPhase.Completed);
             if (doubts.FirstOrDefault(static doubt => doubt.Contains(LabelsWarning, StringComparison.Ordinal)) is { } warning)
             {
-                yield return new(JobNotice.ChangedLabels, record.Job, null, record.Generation, warning);
+                yield return new(
+                    JobNotice.ChangedLabels,
+                    record.Job,
+                    null,
+                    record.Generation,
+                    RunNotes.WithVersion(warning, record) ?? warning
+                );
             }
         }
     }

@@ -30,7 +30,7 @@ internal static class RunNotes
     public static IEnumerable<string> Doubts(JobRecord record, bool isCompleted = true)
     {
         // A revert before the end would withdraw the good version.
-        var advice = isCompleted ? AdviceFor(record) : "";
+        var advice = isCompleted ? AdviceFor(record.Job) : "";
         if (record.StartNote is { } note)
         {
             yield return note;
@@ -53,9 +53,22 @@ internal static class RunNotes
 
     /// <summary>Removes the advice to revert from the job's reason, because following it twice would withdraw a good version.</summary>
     public static void NoteRevert(JobRecord record) =>
-        record.Reason = record.Reason?.Replace(AdviceFor(record), "", StringComparison.Ordinal);
+        record.Reason = record.Reason?.Replace(AdviceFor(record.Job), "", StringComparison.Ordinal);
 
-    private static string AdviceFor(JobRecord record) => $": if the new model is bad, run 'flame-edge job revert {record.Job}'";
+    /// <summary>Makes the advice to revert name the run's version, and removes it once that is refused or withdrawn.</summary>
+    public static string? WithVersion(string? text, JobRecord record)
+    {
+        var own = record.Results.SelectMany(static result => result.Versions).Where(version => version.Serial == record.Serial).ToList();
+        var advice = own switch
+        {
+            [_, ..] when !own.Exists(static version => version.IsUsable) => "",
+            [var only] => AdviceFor(only.NameIn(record.Job)),
+            _ => AdviceFor(record.Job),
+        };
+        return text?.Replace(AdviceFor(record.Job), advice, StringComparison.Ordinal);
+    }
+
+    private static string AdviceFor(string name) => $": if the new model is bad, run 'flame-edge job revert {name}'";
 
     // A model learns wrong labels as well as right ones. Only the old model shows that they contradict the earlier ones.
     private static string? Fall(ModelScore then, ModelScore now, int? rows)

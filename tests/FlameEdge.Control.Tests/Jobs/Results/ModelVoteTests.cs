@@ -115,6 +115,18 @@ public sealed class ModelVoteTests
     }
 
     [Fact]
+    public void The_advice_to_revert_names_the_new_version_and_goes_when_the_canary_has_refused_it()
+    {
+        var job = OnTrial();
+        job.Fleet.Core.Lives["demo"].Record.Reason = "odd: if the new model is bad, run 'flame-edge job revert demo'";
+        Assert.EndsWith($"job revert {Name(12)}'", job.Fleet.Review().Status().Reason, StringComparison.Ordinal);
+
+        job.Vote("u1", 12, accepts: false, used: 11);
+
+        Assert.Equal("odd", job.Status.Reason);
+    }
+
+    [Fact]
     public void No_vote_is_needed_if_no_monitor_can_use_the_earlier_version()
     {
         var job = OnTrial();
