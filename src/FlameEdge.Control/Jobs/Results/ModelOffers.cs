@@ -80,7 +80,7 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
         {
             var results = ResultsFor(agent, name.Job);
             left.AddRange(LeftOf(name.Job, results));
-            if (ModelOf(name, agent.Name, results) is { } model)
+            if ((ModelOf(name, agent.Name, results) ?? DuringFirstTrial(agent, name, results)) is { } model)
             {
                 models[name.ToString()] = model;
                 if (name.Version is null && results[0].OnTrial?.Predictor == model && EarlierOf(agent, name.Job, results[0]) is { } current)
@@ -94,7 +94,7 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
             }
 
             // A monitor keeps the model of a deleted job until the new job has had one.
-            if (models.ContainsKey(name.ToString()) || results.Exists(static result => result.Find(VersionState.Withdrawn) is not null))
+            if (models.ContainsKey(name.ToString()) || HasHadModel(name.Job))
             {
                 left.AddRange(DroppedOf(name.Job).Index());
             }
@@ -131,6 +131,12 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
                     result.Versions.Exists(one => one.IsUsable && one.Predictor?.StartsWith(dropped, StringComparison.Ordinal) == true)
                 )
         );
+
+    private bool HasHadModel(string job) =>
+        ResultsOf(job).Exists(static result => result.Offered is not null || result.Find(VersionState.Withdrawn) is not null);
+
+    private string? DuringFirstTrial(SeenAgent agent, LearnedModelName name, List<ResultRecord> results) =>
+        name.Version is null && results is [{ OnTrial: not null } result] ? EarlierOf(agent, name.Job, result) : null;
 
     // After a change of the graph, the earlier version belongs to another result.
     private string? EarlierOf(SeenAgent agent, string job, ResultRecord own) =>

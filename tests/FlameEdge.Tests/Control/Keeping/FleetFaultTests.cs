@@ -12,7 +12,8 @@ public sealed class FleetFaultTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422, 1001862];
 
     // In seed 1002213 a restored controller begins a run during a trial. In seed 1002247 all gateways of a group are drained.
-    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247];
+    // In seed 1004205 a gateway returns with a refused version, while the first versions of a new graph are on trial.
+    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247, 1004205];
 
     // In seed 1161 two backups are restored, and all versions are withdrawn between them.
     public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18), 1161];
