@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Topology;
@@ -17,7 +18,7 @@ internal static class ModelChecks
         let version = life.Record.Results.Select(static result => result.WithoutVote).FirstOrDefault(static one => one is not null)
         where version is not null
         select new ModelProblem(
-            ModelProblem.NoVote,
+            ProblemKinds.NoVote,
             job,
             null,
             null,
@@ -38,19 +39,19 @@ internal static class ModelChecks
                     ? "A model that it has already loaded stays until its next start. Replace the file"
                     : $"Run the job '{job}' again";
                 var text = $"the monitor cannot use its model: {Cut(fault)}. {remedy}, or correct the monitor's settings";
-                yield return new(ModelProblem.Unusable, job, agent.Name, dataset, text);
+                yield return new(ProblemKinds.UnusableModel, job, agent.Name, dataset, text);
             }
             else if (job is not null && note.Used() is null && offers.HasNoneLeft(agent, job))
             {
                 var text = $"the monitor has no model, because all versions of '{job}' are withdrawn or refused. Run the job again";
-                yield return new(ModelProblem.Unusable, job, agent.Name, dataset, text);
+                yield return new(ProblemKinds.UnusableModel, job, agent.Name, dataset, text);
             }
             else if (job is not null && offers.CurrentOf(agent, job) is { } current && note.Objection(current) is { } why)
             {
                 var text =
                     $"the monitor refuses the job's current version: {Cut(why)}. "
                     + $"Check the labels and run the job again, run 'flame-edge job revert {current}', or name a version in the monitor";
-                yield return new(ModelProblem.Refused, job, agent.Name, dataset, text);
+                yield return new(ProblemKinds.RefusedModel, job, agent.Name, dataset, text);
             }
         }
     }

@@ -1,4 +1,4 @@
-using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Control.Fleet;
 using static FlameEdge.Tests.Control.Jobs.RepeatingJob;
 
 namespace FlameEdge.Tests.Control.Jobs.Results;
@@ -58,7 +58,7 @@ public sealed class ModelVoteTests
         Assert.Equal("12 Refused, 11 Current", job.Versions);
         Assert.Equal(["0000000c"], job.Fleet.TaskOf("u1")?.Withdrawn);
         var problem = Assert.Single(job.Fleet.Core.ModelProblems());
-        Assert.Equal(ModelProblem.NoVote, problem.Kind);
+        Assert.Equal(ProblemKinds.NoVote, problem.Kind);
         Assert.Contains($"job accept {Name(12)}", problem.Text, StringComparison.Ordinal);
 
         job.Send($$"""{"state":"{{state}}","version":"0000000c"}""");
@@ -111,7 +111,7 @@ public sealed class ModelVoteTests
         job.Say("u2", """{"model":"demo","verdicts":[],"waiting":"it was taken back"}""");
 
         var problem = Assert.Single(job.Fleet.Core.ModelProblems());
-        Assert.Equal((ModelProblem.Unusable, "u2"), (problem.Kind, problem.Agent));
+        Assert.Equal((ProblemKinds.UnusableModel, "u2"), (problem.Kind, problem.Agent));
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public sealed class ModelVoteTests
 
         Assert.Equal(
             s_users,
-            job.Fleet.Core.ModelProblems().Where(static one => one.Kind == ModelProblem.Unusable).Select(static one => one.Agent)
+            job.Fleet.Core.ModelProblems().Where(static one => one.Kind == ProblemKinds.UnusableModel).Select(static one => one.Agent)
         );
         job.Use("u1", 12);
 
@@ -190,7 +190,7 @@ public sealed class ModelVoteTests
 
         job.Fleet.Lose("u2");
         var problem = Assert.Single(job.Fleet.Review().Core.ModelProblems());
-        Assert.Equal((ModelProblem.Refused, "u2", "pumps"), (problem.Kind, problem.Agent, problem.Dataset));
+        Assert.Equal((ProblemKinds.RefusedModel, "u2", "pumps"), (problem.Kind, problem.Agent, problem.Dataset));
 
         job.Send("""{"state":"previous"}""");
         Assert.Empty(job.Fleet.Core.ModelProblems());
