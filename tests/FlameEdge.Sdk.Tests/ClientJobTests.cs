@@ -29,6 +29,23 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     }
 
     [Fact]
+    public async Task The_only_version_is_withdrawn_by_its_name_and_cannot_be_accepted_afterwards()
+    {
+        await using var client = PatientClient.At(fleet.Url);
+        await client.SubmitAsync(JobFile("only", rounds: 1), withData: true);
+        await client.WatchJobAsync("only").LastAsync();
+        var name = Assert.Single(await client.ListVersionsAsync("only")).Name;
+        Assert.Equal(VersionState.Current, (await client.AcceptVersionAsync(name)).Versions?.Single().State);
+
+        Assert.Equal([name], (await client.WithdrawVersionAsync(name)).Withdrawn);
+
+        var none = await Assert.ThrowsAsync<DatasetException>(() => client.FetchModelAsync("only"));
+        Assert.Contains("are withdrawn", none.Message, StringComparison.Ordinal);
+        await Assert.ThrowsAsync<TopologyException>(() => client.AcceptVersionAsync(name));
+        await Assert.ThrowsAsync<ArgumentException>(() => client.WithdrawVersionAsync("only"));
+    }
+
+    [Fact]
     public async Task Versions_are_listed_with_their_scores_and_fetched_by_name_also_after_a_revert()
     {
         await using var client = PatientClient.At(fleet.Url);
