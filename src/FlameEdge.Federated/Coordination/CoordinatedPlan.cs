@@ -21,6 +21,9 @@ internal sealed class CoordinatedPlan : Participation
 {
     private const string Collection = "plans";
     private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(10);
+
+    // A question or its answer is lost if the coordinator does not see this worker at that moment. An answer takes at most 4 s.
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(5);
     private readonly RoleContext _context;
     private readonly IChannel _channel;
     private readonly ChannelInbox _inbox;
@@ -112,14 +115,7 @@ internal sealed class CoordinatedPlan : Participation
                     )),
             ], // Updates without an effort are filtered out above, so it is not null.
         }.ToMessage();
-        foreach (var peer in _channel.Peers)
-        {
-            _sends.Send(
-                peer.Worker,
-                () => message,
-                () => ReferenceEquals(_reportedRound, round) && _channel.Peers.Any(present => present.Worker == peer.Worker)
-            );
-        }
+        _ = SendAsync(message, () => ReferenceEquals(_reportedRound, round)); // The sends end with this object.
     }
 
     /// <inheritdoc/>
@@ -239,26 +235,22 @@ internal sealed class CoordinatedPlan : Participation
     )
     {
         var start = _context.Time.GetTimestamp();
-        var isAsked = false;
+        long? askedAt = null;
+        var asking = Task.CompletedTask;
         while (_plan is null || _plan.Run != question.Run || !IsAnswered())
         {
             var item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken);
-            if (item is null && !isAsked && _channel.Peers.Count > 0)
+            var left = bound - _context.Time.GetElapsedTime(start);
+            var isDue =
+                askedAt is not { } last
+                || (asking.IsCompleted && _context.Time.GetElapsedTime(last) >= s_repeatAfter && left > TimeSpan.Zero);
+            if (item is null && isDue && _channel.Peers.Count > 0)
             {
-                isAsked = true;
-                var message = question.ToMessage();
-                foreach (var peer in _channel.Peers)
-                {
-                    _sends.Send(
-                        peer.Worker,
-                        () => message,
-                        () => !IsAnswered() && _channel.Peers.Any(present => present.Worker == peer.Worker)
-                    );
-                }
+                askedAt = _context.Time.GetTimestamp();
+                asking = SendAsync(question.ToMessage(), () => !IsAnswered());
             }
 
-            var left = bound - _context.Time.GetElapsedTime(start);
-            item ??= await _inbox.NextAsync(left, cancellationToken);
+            item ??= await _inbox.NextAsync(left < s_repeatAfter ? left : s_repeatAfter, cancellationToken);
             if (item is null && left <= TimeSpan.Zero)
             {
                 _isGivenUp = true;
@@ -266,7 +258,7 @@ internal sealed class CoordinatedPlan : Participation
             }
 
             // A coordinator that has rejoined does not know the earlier question.
-            isAsked &= item is not PeerJoined;
+            askedAt = item is PeerJoined ? null : askedAt;
             if (item is MessageArrived arrived)
             {
                 using (arrived)
@@ -281,6 +273,14 @@ internal sealed class CoordinatedPlan : Participation
 
         bool IsAnswered() => _plan is not null && isAnswer(_plan.ToMessage());
     }
+
+    // Completes when the coordinator has the message or has left, or when the message is no longer wanted.
+    private Task SendAsync(Message message, Func<bool> isWanted) =>
+        Task.WhenAll(
+            _channel.Peers.Select(peer =>
+                _sends.Start(peer.Worker, () => message, () => isWanted() && _channel.Peers.Any(present => present.Worker == peer.Worker))
+            )
+        );
 
     private async Task TakeAsync(Message message, string run, CancellationToken cancellationToken)
     {

@@ -30,6 +30,7 @@ public sealed class Coordinator(RoleContext context) : IRole
     private Planner? _planner;
     private BackgroundSends? _answers;
     private CoordinatorState? _state;
+    private (WorkerId Worker, long Incarnation)? _asker;
     private long _lastReceivedAt;
     private bool _isOver;
 
@@ -83,6 +84,12 @@ public sealed class Coordinator(RoleContext context) : IRole
             _lastReceivedAt = context.Time.GetTimestamp();
         }
 
+        // A top aggregator that has moved may ask before this worker sees it. The answer could not be sent then.
+        if (item is PeerJoined { Peer: var peer } && _asker == (peer.Worker, peer.Incarnation))
+        {
+            SendPlan(peer.Worker);
+        }
+
         if (item is MessageArrived arrived)
         {
             using (arrived)
@@ -126,6 +133,7 @@ public sealed class Coordinator(RoleContext context) : IRole
             if (message.Step == CoordinationMessage.Ask && channel == _channels.Top)
             {
                 await AnswerAsync(arrived.Worker, message, cancellationToken);
+                _asker = (arrived.Worker, arrived.Incarnation);
             }
             else if (channel == _channels.Middle && message.Step == CoordinationMessage.Ask)
             {
@@ -190,7 +198,13 @@ public sealed class Coordinator(RoleContext context) : IRole
             CoordinationEvents.Publish(context, _state, _delays);
         }
 
-        var current = _state;
+        SendPlan(top);
+        CrashPoint.Reach("plan-answered");
+    }
+
+    private void SendPlan(WorkerId top)
+    {
+        var current = _state!; // The first question has made a plan.
         var answer = new CoordinationMessage
         {
             Step = CoordinationMessage.Plan,
@@ -200,7 +214,6 @@ public sealed class Coordinator(RoleContext context) : IRole
             Members = [.. current.Assignment.Keys],
         }.ToMessage();
         _answers!.Send(top, () => answer, () => ReferenceEquals(_state, current) && _channels.Top.Peers.Any(peer => peer.Worker == top));
-        CrashPoint.Reach("plan-answered");
     }
 
     // Each middle aggregator gets its part of the plan before the top aggregator acts on it. A crash of the coordinator then blocks no

@@ -13,6 +13,9 @@ internal sealed class ChannelGates
     /// <summary>What the backend has accepted so far.</summary>
     public IEnumerable<Sent> Passed => _passed;
 
+    /// <summary>Chooses what is lost, although its send succeeds.</summary>
+    public Func<Sent, bool> Loses { get; init; } = static _ => false;
+
     /// <summary>Closes a gate for what is sent from now on.</summary>
     public Gate Hold(Func<Sent, bool> fits)
     {
@@ -31,7 +34,7 @@ internal sealed class ChannelGates
             await gate.PassAsync(sent, cancellationToken);
         }
 
-        await send();
+        await (Loses(sent) ? Task.CompletedTask : send());
         _passed.Enqueue(sent);
     }
 
