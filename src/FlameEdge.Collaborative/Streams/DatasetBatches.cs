@@ -12,6 +12,7 @@ public sealed class DatasetBatches : IBatchSource
     private readonly Dataset _data;
     private readonly Dataset? _test;
     private readonly int _size;
+    private readonly int _pass;
     private readonly int[]? _order;
 
     /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
@@ -59,12 +60,12 @@ public sealed class DatasetBatches : IBatchSource
             new PortableRandom(seed).Shuffle(_order);
         }
 
-        var pass = data.Count / _size;
-        var isShort = pass <= job.Canoe.WarmUp;
+        _pass = (data.Count / _size) + (_order is null && EndsWithRareClass(data, _size) ? 1 : 0);
+        var isShort = _pass <= job.Canoe.WarmUp;
 
         // A fault that passes during the warm-up gets no help, so the default leaves most of a short recording outside it.
-        WarmUp = isShort && _order is null && job.Canoe.GivenWarmUp is null ? pass / 3 : job.Canoe.WarmUp;
-        var whole = isShort || _order is not null ? job.Canoe.WarmUp + pass : pass;
+        WarmUp = isShort && _order is null && job.Canoe.GivenWarmUp is null ? _pass / 3 : job.Canoe.WarmUp;
+        var whole = isShort || _order is not null ? job.Canoe.WarmUp + _pass : _pass;
         Length = job.Canoe.Batches is { } batches ? (long)WarmUp + batches : whole;
     }
 
@@ -97,11 +98,18 @@ public sealed class DatasetBatches : IBatchSource
     }
 
     /// <summary>The row at which a batch begins.</summary>
-    internal int First(long index) => (int)(index % (_data.Count / _size)) * _size;
+    internal int First(long index) => (int)Math.Min(index % _pass * _size, _data.Count - _size);
 
     /// <inheritdoc/>
     public TestRows? Test(long index) =>
         _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
+
+    // The rows after the last whole batch may be most labels of a fault. They then get a batch that overlaps the one before.
+    private static bool EndsWithRareClass(Dataset data, int size)
+    {
+        var whole = data.Count / size * size;
+        return data.Labels[whole..].ToArray().Distinct().Any(label => data.Labels.Span[..whole].Count(label) < size);
+    }
 
     private Batch Shuffled(long index, int[] order)
     {

@@ -35,6 +35,22 @@ public class DatasetBatchesTests
         Assert.Equal(pass[..16], new DatasetBatches(data, null, Job(new()), shuffleSeed: 1).At(0).Samples.ToArray());
     }
 
+    [Theory]
+    [InlineData(1, 61)]
+    [InlineData(15, 61)]
+    [InlineData(400, 60)]
+    public void The_rows_after_the_last_whole_batch_are_learned_if_their_class_is_rare(int faultRows, int length)
+    {
+        const int Rows = (16 * 60) + 3;
+        int[] labels = [.. Enumerable.Range(0, Rows).Select(row => row < Rows - faultRows ? 0 : 1)];
+
+        var stream = new DatasetBatches(new("rows", [1], 2, Numbered(Rows).Features, labels), null, Job(new()));
+
+        Assert.Equal(length, stream.Length);
+        Assert.Equal(length == 61 ? Rows - 1 : Rows - 4, stream.At(length - 1).Samples.Span[15]);
+        Assert.Equal(0, stream.At(length).Samples.Span[0]);
+    }
+
     private static JobSpec Job(CanoeSpec canoe) => JobTexts.Sound(CanoeJobs.OfCorners("rows", "memory", "\"rows\"")) with { Canoe = canoe };
 
     // A row's value is its number. The first half is one class, and the second half another.
