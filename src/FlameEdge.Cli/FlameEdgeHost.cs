@@ -61,6 +61,7 @@ public static class FlameEdgeHost
                 Live = LiveProgress.On,
                 ShowRounds = ResultTable.Write,
                 ShowWorth = WorthText.Write,
+                ShowSites = SiteResults.Write,
                 Plots = LearningCurves.Of,
             },
         };

@@ -114,13 +114,15 @@ internal static class RunVerb
         if (results.Results.Count > 0)
         {
             Write(results, request, plan, made, parts, streams.Output);
-            made?.ShowNextSteps(progressOutput, results.Files);
         }
-        else if (results.HasEvents && !request.IsJson)
+        else
         {
-            streams.Output.WriteLine(
-                $"{plan.Job.Title}: finished; the workers' events are in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}"
-            );
+            WriteSites(results, request, plan, parts, streams.Output);
+        }
+
+        if (results.Results.Count + results.Sites.Count > 0)
+        {
+            made?.ShowNextSteps(progressOutput, results.Files);
         }
 
         return ExitCode.Ok;
@@ -130,6 +132,21 @@ internal static class RunVerb
         {
             made?.Save(progressOutput);
             return show(work);
+        }
+    }
+
+    private static void WriteSites(RunResults results, RunRequest request, JobPlan plan, HostParts parts, TextWriter output)
+    {
+        if (results.Sites is { Count: > 0 } sites)
+        {
+            parts.Tool?.ShowSites(output, plan, request, sites);
+        }
+
+        if (results.HasEvents && !request.IsJson)
+        {
+            output.WriteLine(
+                $"{plan.Job.Title}: finished; the workers' events are in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}"
+            );
         }
     }
 

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
@@ -70,6 +71,13 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         HelpName = "FORMAT",
     };
 
+    private readonly Option<bool> _canoe = new("--canoe")
+    {
+        Description =
+            "without a job file: each file, or each of several folders, is a site that learns its own model "
+            + "and borrows the classes that it lacks",
+    };
+
     /// <inheritdoc/>
     public void AddTo(Command verb, JobArguments job)
     {
@@ -80,7 +88,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         _predict.AcceptOnlyFromAmong("class", "number", "input");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _ignore, _window, _ahead, _model, _mean, _deviation, _predict, _timeFormat })
+        foreach (var option in new Option[] { _label, _canoe, _ignore, _window, _ahead, _model, _mean, _deviation, _predict, _timeFormat })
         {
             verb.Add(option);
         }
@@ -99,8 +107,15 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             return null;
         }
 
+        var settings = new GivenSettings(source, job.Sets(parsed));
+        if (parsed.GetValue(_canoe))
+        {
+            CanoeRefusals.OfOptions(parsed, settings);
+        }
+
         var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict))
         {
+            IsCanoe = parsed.GetValue(_canoe),
             Ahead = AheadOf(parsed),
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
@@ -112,10 +127,13 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             throw new TopologyException("--mean and --deviation belong to --model; give both, with one value for each channel or column");
         }
 
-        var settings = new GivenSettings(source, job.Sets(parsed));
         if (format is not null)
         {
-            return new SampleJobMaker(format, request, settings, parsed.InvocationConfiguration.Error).Make(kinds, folder);
+            return new SampleJobMaker(format, request, settings, parsed.InvocationConfiguration.Error).Make(
+                kinds,
+                folder,
+                cancellationToken
+            );
         }
 
         if (request.Predict == "input")
@@ -159,6 +177,15 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private void RequireJobAlone(ParseResult parsed, string[] paths)
     {
+        if (parsed.GetValue(_canoe))
+        {
+            throw new TopologyException(
+                Path.Exists(paths[0])
+                    ? $"--canoe makes a job from data files, but {paths[0]} is none. A job file names its own sites: leave out --canoe"
+                    : $"{paths[0]}: the file does not exist; check the path"
+            );
+        }
+
         if (
             Array.Find<Option>([_ignore, _window, _ahead, _model, _predict], option => parsed.GetResult(option) is { Implicit: false }) is
             { } given

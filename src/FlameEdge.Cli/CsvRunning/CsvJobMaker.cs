@@ -1,4 +1,5 @@
 using FlameEdge.Cli.CsvRunning.Scoring;
+using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
@@ -27,7 +28,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     {
         var label = request.Label!.Trim(); // The label is not null, because a request without one only lists the columns.
         var paths = FileSearch.Find(request.Paths, error);
-        var (csv, predict, model) = settings.Basics(paths);
+        var (csv, predict, model) = settings.Basics(paths, request.IsCanoe ? CanoeJobMaker.UsualKind : ModelSpec.TreesKind);
         model = request.Model?.Spec ?? model;
         using var exports = new ExportTables(request, csv, error);
         paths = exports.Save(paths, folder, cancellationToken);
@@ -49,7 +50,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             : LabelChoice.Of(column, predict ?? (isKnownNumber ? "number" : null));
         var job = new CsvJob(survey.Paths, column.Name, model)
         {
-            Title = SafeName.From($"learn {label}")!, // The safe name is not null, because the word 'learn' always remains.
+            Title = SafeName.From($"{request.JobWord} {label}")!, // The safe name is not null, because its first word always remains.
             Origin = "the job for the CSV files",
             PredictsNumbers = choice.IsNumber,
             IsMerged = model.IsTrees && survey.Paths.Count > MaxDevices,
@@ -63,6 +64,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             Mean = request.Mean,
             Deviation = request.Deviation,
         };
+        job = request.IsCanoe ? CanoeJobMaker.WithSites(job) : job;
         List<string> lines = [.. choice.Lines];
         job = forecast.Fit(job, lines, cancellationToken);
         job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, lines);
@@ -70,7 +72,9 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
         lines.AddRange(CategoryHint.Of(survey, labels, job, GivenSettings.EntryOf(tree)));
-        return Scored(job, labels, lines, kinds, folder, cancellationToken);
+        return request.IsCanoe
+            ? new CanoeJobMaker(request, settings, kinds).OfTables(job, labels, lines, folder, cancellationToken)
+            : Scored(job, labels, lines, kinds, folder, cancellationToken);
     }
 
     /// <summary>Lists the columns for a request without a label, and returns the error that ends the command.</summary>

@@ -10,6 +10,12 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="Predict"><c>class</c>, <c>number</c> or <c>input</c>; null to decide by the label's values.</param>
 internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IReadOnlyList<string> Ignore, int? Window, string? Predict)
 {
+    /// <summary>True for a Canoe job, false for a federated one.</summary>
+    public bool IsCanoe { get; init; }
+
+    /// <summary>The first word of the job's name. A Canoe run and a federated run on the same files both keep their results.</summary>
+    public string JobWord => IsCanoe ? "canoe" : "learn";
+
     /// <summary>The format of the times in long exports; null to find it.</summary>
     public TimeFormat? TimeFormat { get; init; }
 

@@ -28,7 +28,7 @@ internal sealed class ExportTables(CsvRequest request, CsvSpec csv, TextWriter n
     /// <param name="folder">The folder of the results; null for the default.</param>
     public IReadOnlyList<string> Save(IReadOnlyList<string> paths, string? folder, CancellationToken cancellationToken)
     {
-        folder ??= Path.Combine("out", SafeName.From($"learn {_options.Label}") ?? "job");
+        folder ??= Path.Combine("out", SafeName.From($"{request.JobWord} {_options.Label}") ?? "job");
 
         // A run in that folder may be reading its tables.
         FolderLock.RequireFree(Path.GetFullPath(Path.Combine(folder, "state")));

@@ -128,9 +128,12 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
         output.WriteLine();
         output.WriteLine($"To change the job, edit it and run it: flame-edge run {ShellWord.Of(_file)}");
-        if (files.Contains(Predictor))
+
+        // Each Canoe site has its predictor in a folder of its own.
+        var ofSites = files.Where(static file => file.StartsWith("site_", StringComparison.Ordinal) && Path.GetFileName(file) == Predictor);
+        if ((files.Contains(Predictor) ? Predictor : ofSites.Min(StringComparer.Ordinal)) is { } predictor)
         {
-            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, Predictor))} {NewData}");
+            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, predictor))} {NewData}");
         }
     }
 

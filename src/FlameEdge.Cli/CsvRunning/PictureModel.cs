@@ -35,6 +35,19 @@ internal static class PictureModel
         return job with { IsTexture = key is null };
     }
 
+    /// <summary>The job of Canoe sites. A site has too few pictures for a dense network on their pixels.</summary>
+    /// <param name="decisions">Gets a line about the choice.</param>
+    public static CsvJob ChooseForSites(CsvJob job, GivenSettings settings, List<string> decisions)
+    {
+        if (job.Model.Kind != "mlp" || settings.Keys.Any(static key => key.Split('.').Any(s_ofPixels.Contains)))
+        {
+            return job;
+        }
+
+        decisions.Add("The sites learn the texture of the pictures. For their pixels, add --set model.kind=cnn or --model FILE.onnx");
+        return job with { IsTexture = true };
+    }
+
     /// <summary>The job with the model that suits the pictures and the settings.</summary>
     /// <param name="job">The job with the built-in network, or with the kind that a setting names.</param>
     /// <param name="decisions">Gets a line with the reason for a network.</param>

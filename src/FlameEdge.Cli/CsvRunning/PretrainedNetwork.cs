@@ -11,8 +11,8 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>Fits the network of <c>--model</c> to the classes of the files.</summary>
 internal static class PretrainedNetwork
 {
-    // The classes do not depend on the size of the pictures, and small ones are decoded sooner.
-    private static readonly Lazy<IReadOnlyList<int>?> s_smallPicture = new([1, 8, 8]);
+    /// <summary>The size of pictures for a survey. The classes do not depend on it, and small pictures are decoded sooner.</summary>
+    public static Lazy<IReadOnlyList<int>?> SmallPicture { get; } = new([1, 8, 8]);
 
     /// <summary>The job with a new last layer, if the network has other outputs than the files have classes.</summary>
     /// <param name="file">What the network's file records. A network that knows all classes keeps its outputs.</param>
@@ -43,7 +43,7 @@ internal static class PretrainedNetwork
         List<DataReport> reports = [];
         foreach (var dataset in job.Datasets.Values.Where(static dataset => dataset.Source is not null))
         {
-            if (Try(() => loader.Survey(dataset with { HoldOut = 0, ModelSample = s_smallPicture })) is { } report)
+            if (Try(() => loader.Survey(dataset with { HoldOut = 0, ModelSample = SmallPicture })) is { } report)
             {
                 reports.Add(report);
             }

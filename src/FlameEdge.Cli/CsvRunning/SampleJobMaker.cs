@@ -1,4 +1,5 @@
 using FlameEdge.Cli.CsvRunning.GoodParts;
+using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -34,13 +35,13 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
     /// <summary>Makes the job.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the paths or the options.</exception>
-    public MadeJob Make(KindCatalog kinds, string? folder)
+    public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
     {
         RefuseOptionsOfTables();
         var former = JobOf(Paths());
         List<string> decisions = [];
         List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:"];
-        var job = former;
+        var job = request.IsCanoe ? CanoeJobMaker.WithSites(former) : former;
         var sites = format == SampleFormats.Arrays ? null : SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput);
         if (sites is not null)
         {
@@ -56,12 +57,17 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
         job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, decisions);
         var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
+        if (request.IsCanoe)
+        {
+            return new CanoeJobMaker(request, settings, kinds).OfSamples(job, decisions, newData, folder, cancellationToken);
+        }
+
         var made = new MadeJob(settings.TreeOf(job), kinds, folder, decisions)
         {
             NewData = newData,
             Marks = marks,
             Undescribed = request.Undescribed is { } plain
-                ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder)
+                ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
                 : null,
             Former = new(settings.TreeOf(former with { HasLongRounds = job.HasLongRounds }), kinds, folder, []) { NewData = newData },
         };
@@ -92,6 +98,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         var usualKind = format switch
         {
             _ when predictsInput => "mlp",
+            _ when request.IsCanoe => CanoeJobMaker.UsualKind,
             SampleFormats.Pictures => "cnn",
             SampleFormats.Sound => ModelSpec.TreesKind,
             _ => "mlp",
@@ -102,9 +109,9 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         return new(paths, request.Label?.Trim() ?? string.Empty, model.Kind == "mlp" ? model with { Hidden = hidden } : model)
         {
             Title =
-                isSound ? "learn-recordings"
-                : format == SampleFormats.Pictures ? "learn-pictures"
-                : "learn-arrays",
+                isSound ? $"{request.JobWord}-recordings"
+                : format == SampleFormats.Pictures ? $"{request.JobWord}-pictures"
+                : $"{request.JobWord}-arrays",
             Origin = "the job for these files",
             Format = format,
             PredictsNumbers = predict == "number",
@@ -131,7 +138,9 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             job = job with { Bits = bits };
         }
 
-        return job.PredictsInput ? job : PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
+        return job.PredictsInput ? job
+            : request.IsCanoe ? PictureModel.ChooseForSites(job, settings, decisions)
+            : PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
     }
 
     // An ending that is not read counts too, so that the error says how to convert the files.

@@ -21,6 +21,9 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     private int Rounds => plan.Job.Rounds.Count;
 
+    // The sites of a Canoe job have no rounds.
+    private bool HasSites => plan.Job.Graph.Roles.Any(static role => role.Program == Programs.Site);
+
     /// <summary>Returns a function that shows a job's progress; null if <paramref name="output"/> is not a terminal.</summary>
     public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter output, JobPlan plan) =>
         Terminal.IsInteractive(output) ? new LiveProgress(plan).RunAsync : null;
@@ -61,7 +64,8 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
             if (!_bars.TryGetValue(owner, out var bar))
             {
                 // _shown is set before the work starts.
-                bar = new(_shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)));
+                var task = _shown!.AddTask(HasSites ? "the sites learn" : $"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds));
+                bar = new(task.IsIndeterminate(HasSites));
                 _bars[owner] = bar;
             }
 

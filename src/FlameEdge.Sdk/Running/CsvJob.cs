@@ -90,6 +90,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The deviation for each value of <see cref="Mean"/>.</summary>
     public IReadOnlyList<string> Deviation { get; init; } = [];
 
+    /// <summary>The settings of a Canoe job, which has a site for each file; null for a federated job.</summary>
+    public CsvSites? Sites { get; init; }
+
     /// <summary>Sets further keys of the entry under <c>datasets</c>; null for none.</summary>
     public Action<SpecMapping>? ChangeEntry { get; init; }
 
@@ -124,16 +127,16 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                 : PredictsInput ? Text("input")
                 : null
             ),
-            ("topology", Star()),
+            ("topology", Sites is null ? Star() : SitesWithDirectory()),
             ("datasets", List([entry])),
             ("model", ModelNode()),
             (
                 "training",
-                Model.IsTrees || Model.IsOnlyScored
-                    ? null
-                    : Map(("optimizer", IsDeep ? Text("adam") : null), ("learningRate", Text(learningRate)), ("epochs", Text("2")))
+                Sites is not null ? Map(("batchSize", Number(Sites.BatchRows)))
+                : Model.IsTrees || Model.IsOnlyScored ? null
+                : Map(("optimizer", IsDeep ? Text("adam") : null), ("learningRate", Text(learningRate)), ("epochs", Text("2")))
             ),
-            ("rounds", RoundsNode())
+            Sites is null ? ("rounds", RoundsNode()) : ("canoe", CanoeNode(Sites))
         );
     }
 
@@ -151,6 +154,28 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("roles", List([Map(("name", Text("trainer")), ("isDataConsumer", Text("true"))), Map(("name", Text("aggregator")))])),
             ("channels", List([Map(("name", Text("param")), ("pair", List([Text("trainer"), Text("aggregator")])))]))
         );
+
+    private SpecMapping SitesWithDirectory() =>
+        Map(
+            ("roles", List([Map(("name", Text("site")), ("isDataConsumer", Text("true"))), Map(("name", Text("directory")))])),
+            (
+                "channels",
+                List([
+                    Channel("metadata", "directory", Map(("site", List([Text("announce")])), ("directory", List([Text("collect")])))),
+                    Channel("request", "directory", Map(("site", List([Text("ask")])), ("directory", List([Text("rank")])))),
+                    Channel("packet", "site", Map(("site", List([Text("exchange")])))),
+                ])
+            )
+        );
+
+    private SpecMapping Channel(string name, string other, SpecMapping tags) =>
+        Map(("name", Text(name)), ("pair", List([Text("site"), Text(other)])), ("funcTags", tags));
+
+    private SpecMapping? CanoeNode(CsvSites sites) =>
+        Map(("classes", List(sites.Classes.Select(Text))), ("leastCount", Number(sites.LeastCount)), ("saveEvery", Number(sites.SaveEvery)))
+            is { Entries.Count: > 0 } keys
+            ? keys
+            : null;
 
     private SpecMapping Entry(DeviceFiles files) =>
         Map(

@@ -70,6 +70,9 @@ internal sealed record ToolParts
     /// <summary>Prints the quality of a result's model.</summary>
     public required Action<TextWriter, JobSpec, JobResult> ShowWorth { get; init; }
 
+    /// <summary>Prints the sites of a Canoe job that have ended in a run.</summary>
+    public required Action<TextWriter, JobPlan, RunRequest, IReadOnlyList<EndedSite>> ShowSites { get; init; }
+
     /// <summary>The plots of a result, each with a file name and an action that writes it to a path.</summary>
     public required Func<JobResult, IEnumerable<(string Name, Action<string> Write)>> Plots { get; init; }
 }

@@ -40,11 +40,24 @@ internal sealed class RunResults(
     public const string ImportanceFile = "importance.png";
 
     private readonly Lock _gate = new();
+    private readonly Dictionary<WorkerId, EndedSite> _sites = [];
 
     /// <summary>
     /// One record for each top aggregator that ran here and ended the run. There are several only if the job has several experiments.
     /// </summary>
     public IReadOnlyList<JobResult> Results { get; private set; } = [];
+
+    /// <summary>The Canoe sites that have ended here, in the order of the plan.</summary>
+    public IReadOnlyList<EndedSite> Sites
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. plan.Workers.Select(worker => _sites.GetValueOrDefault(worker.Id)).OfType<EndedSite>()];
+            }
+        }
+    }
 
     /// <inheritdoc cref="RunRequest.Doubts"/>
     public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
@@ -182,6 +195,7 @@ internal sealed class RunResults(
                 WriteOrRemove($"{worker}/{name}", name == file.Name ? file.Content : null, files);
             }
 
+            _sites[worker] = new(worker, result.Summary, result.Description, file.Name);
             Files = [.. Files.Union(files)];
             Notes = [.. Notes.Union(file is { Lack: null } && result.Description is { } data ? InputPrecision.Warnings(data) : [])];
         }

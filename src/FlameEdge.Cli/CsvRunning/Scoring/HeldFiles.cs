@@ -87,18 +87,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
     }
 
     private SpecMapping Part(SpecMapping entry, bool isHeld) =>
-        new(
-            entry.Position,
-            entry
-                .Entries.Where(static one => one.Key.Text != "holdOut")
-                .Select(one => one.Key.Text == "devices" ? new SpecEntry(one.Key, Devices(one.Value, isHeld)) : one)
+        DatasetEntry.Part(new(entry.Position, entry.Entries.Where(static one => one.Key.Text != "holdOut")), at =>
+            _held.Contains(at) == isHeld
         );
-
-    private SpecNode Devices(SpecNode all, bool isHeld) =>
-        all switch
-        {
-            SpecMapping named => new SpecMapping(all.Position, named.Entries.Where((_, at) => _held.Contains(at) == isHeld)),
-            SpecSequence listed => new SpecSequence(all.Position, [.. listed.Items.Where((_, at) => _held.Contains(at) == isHeld)]),
-            _ => all,
-        };
 }
