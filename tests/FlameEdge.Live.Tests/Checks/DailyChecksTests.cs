@@ -3,6 +3,7 @@ using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Devices;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Parameters;
 using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Playing;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 

@@ -1,6 +1,4 @@
-using FlameEdge.Parameters;
-
-namespace FlameEdge.Live.Detecting.Daily;
+namespace FlameEdge.Parameters;
 
 /// <summary>Inverts a symmetric, positive definite matrix through its Cholesky factor.</summary>
 internal static class Cholesky
