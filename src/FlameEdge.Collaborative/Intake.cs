@@ -413,6 +413,12 @@ public sealed class Intake(
         )
         {
             Packet = arrival.Bytes,
+            Offsets =
+            [
+                .. arrival
+                    .Knowledge.Offsets.Select(offset => KeyValuePair.Create(Array.IndexOf(_labelIds, offset.LabelId), offset.Values()))
+                    .Where(static offset => offset.Key >= 0),
+            ],
             Patched = arrival.Packet.Patch is { } patch && ensemble.Model is OwnNetwork own ? new(own.Front, patch) : null,
         };
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Drift;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Significance;
@@ -107,7 +108,7 @@ internal sealed class KnowledgeProvider : IRemembered
     {
         if (_ensemble.Model is OwnNetwork own)
         {
-            return !request.WantsModel && PatchFor(request, own) is { } patch ? PacketWriter.Write(patch) : null;
+            return !request.WantsModel && PatchFor(request, own) is { } patch ? PacketWriter.Write(WithOffsets(patch, request)) : null;
         }
 
         if (_ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(_ensemble.Model))
@@ -133,7 +134,25 @@ internal sealed class KnowledgeProvider : IRemembered
         Remember(request.Target, known);
         return known.Length == 0
             ? null
-            : PacketWriter.Write(PacketOf(known, averaging.Outputs) with { AveragingFactor = averaging.Factor });
+            : PacketWriter.Write(WithOffsets(PacketOf(known, averaging.Outputs) with { AveragingFactor = averaging.Factor }, request));
+    }
+
+    // The offsets depend on the classes that the target knows, so they are not cached.
+    private KnowledgePacket WithOffsets(KnowledgePacket packet, KnowledgeRequest request)
+    {
+        if (!request.TakesOffsets)
+        {
+            return packet;
+        }
+
+        var known = request.Counts.Where(static one => one.Value >= DemandBook.KnownFrom).OrderByDescending(static one => one.Value);
+        var others = known.Select(static one => one.Key).Except(request.Classes.Select(static demand => demand.LabelId));
+        var extractor = new OffsetExtractor(_examples, _labelIds, others);
+        var patched = packet.Patch is { } patch ? new PatchedFront(((OwnNetwork)_ensemble.Model).Front, patch) : null;
+        return packet with { Classes = [.. packet.Classes.Select(one => extractor.AddTo(StageOf(one), one))] };
+
+        Stage StageOf(ClassKnowledge one) =>
+            new(0, one.Restore(), _setup.Averaging(packet.AveragingFactor), PacketOrigin.Nowhere, one.RestoreFront()) { Patched = patched };
     }
 
     private KnowledgePacket PacketOf(ClassKnowledge[] known, int inputs) =>
@@ -192,7 +211,10 @@ internal sealed class KnowledgeProvider : IRemembered
                 0,
                 before.Restore(),
                 averaging,
-                new PacketOrigin("", 0, before.Whole.Origin, DateTimeOffset.MaxValue),
+                PacketOrigin.Nowhere with
+                {
+                    ModelHash = before.Whole.Origin,
+                },
                 before.Whole.RestoreFront()
             );
             if (

@@ -1,6 +1,7 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Drift;
+using FlameEdge.Collaborative.Ending;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Snapshots;
@@ -65,7 +66,7 @@ public sealed class Site : ISite
         _balanced = settings.IsLive ? null : new BalancedBatches(_provider.Examples, setup.Seed);
         _demand = new DemandBook(settings, setup.Classes.Count) { DistinctRows = settings.IsLive ? null : _provider.Examples.Seen };
         _intake = new Intake(setup, settings, _ensemble, _replay, lineage, label => !_demand.IsOpen(label), clock);
-        Ahead = new AheadHelp(setup, _ensemble, _provider.Examples, _intake);
+        Ahead = new AheadHelp(setup, _provider.Examples, _intake);
         _refreshes = new RefreshIntake(setup, settings, _ensemble, _replay, _intake.Revoked.Contains, clock);
         _watch = new SiteWatch(setup.Classes.Count, settings, trigger ?? new ErrorTrigger(16), _replay, _demand);
         _models = new ModelIntake(setup, _ensemble, _watch.Recent, _intake.Revoked.Contains, hasTwin: _twin is not null);
@@ -103,8 +104,13 @@ public sealed class Site : ISite
     /// <inheritdoc cref="AheadHelp"/>
     internal AheadHelp Ahead { get; }
 
+    /// <summary>The model that answers in place of the ensemble and the twin; null until <see cref="Finish"/> is called.</summary>
+    internal FinalModel? Final { get; private set; }
+
     /// <inheritdoc cref="ModelIntake.Loaded"/>
     internal ulong? BorrowedModel => _models.Loaded;
+
+    private Ensemble Unaided => _twin?.Alone ?? _ensemble;
 
     private bool MayAsk => IsAsking && _settings.Collaborates;
 
@@ -118,6 +124,7 @@ public sealed class Site : ISite
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
         Batches++;
+        Final = null;
         Ahead.Clear();
         samples = Rows(samples);
         var own = new float[labels.Length * _model.ClassCount];
@@ -170,14 +177,22 @@ public sealed class Site : ISite
     internal int Practise(int batchRows) => Practice.Run(_provider.Examples, _recall, batchRows, _setup, Step);
 
     /// <summary>Makes the final steps of an own network. Other networks gain nothing from them.</summary>
-    internal void Finish(int batchRows)
+    internal void MakeFinalSteps(int batchRows)
     {
         if (_model is OwnNetwork && KnownClasses > 1)
         {
-            FinalSteps.Run(_ensemble, _twin, _provider.Examples, batchRows + _settings.ReplayedRows, _settings, _setup.Seed);
+            // With specialists, a network learns with fixed statistics, and the faster rate makes it unstable.
+            var rate = Unaided.Stages.Count > 0 ? _settings.LearningRate : _settings.AloneRate;
+            FinalSteps.Run(Unaided, _provider.Examples, batchRows + _settings.ReplayedRows, rate, _setup.Seed);
             _recall.Measure(_provider.Examples, _provider.Examples.Classes);
         }
     }
+
+    /// <summary>Computes the last layer. It follows from the stored state, so a restarted site computes the same one.</summary>
+    internal FinalModel Finish() => Final = FinalModel.Of(Unaided.Model, _provider.Examples);
+
+    /// <summary>Lets the finished site answer with the last layer that its network has learned.</summary>
+    internal void KeepLearnedLayer() => Final = Final is null ? null : Final with { Layer = null };
 
     /// <summary>Returns the requests for the classes that the site has not met, each for at most so many classes.</summary>
     internal IEnumerable<KnowledgeRequest> RequestsAhead(int maxClasses) => _requests.AskAhead(Ahead.Wanted, maxClasses);
@@ -242,13 +257,13 @@ public sealed class Site : ISite
     public float[] Predict(ReadOnlyMemory<float> samples)
     {
         var rows = Rows(samples);
-        var logits = _ensemble.Combined(rows);
-        if (HelpedShare < 1)
+        var logits = Final?.Predict(rows) ?? _ensemble.Combined(rows);
+        if (Final is null && HelpedShare < 1)
         {
             _twin?.Join(rows, logits);
         }
 
-        AheadSpecialist.Apply(Ahead.Answering, rows, logits, _model.ClassCount);
+        AheadSpecialist.Apply(Ahead.Specialists, rows, logits, _model.ClassCount);
         return logits;
     }
 

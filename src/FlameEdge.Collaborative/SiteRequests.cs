@@ -56,12 +56,12 @@ internal sealed class SiteRequests(
     }
 
     /// <summary>Returns the requests after the last batch, each for at most so many classes.</summary>
+    /// <remarks>They exclude no helper. A helper whose early help was refused has learned more since.</remarks>
     public IEnumerable<KnowledgeRequest> AskAhead(IEnumerable<int> wanted, int maxClasses) =>
         wanted
-            .GroupBy(TriedFor)
-            .SelectMany(group => group.Chunk(maxClasses))
-            .Select(labels => For([.. labels.Select(label => new ClassDemand(_labelIds[label], 1))], [.. demand.Tried(labels[0])]))
-            .Select(static request => request with { IsAhead = true });
+            .Chunk(maxClasses)
+            .Select(labels => For([.. labels.Select(label => new ClassDemand(_labelIds[label], 1))], []))
+            .Select(static request => request with { IsAhead = true, TakesOffsets = true });
 
     /// <summary>Creates this site's request for the given classes.</summary>
     public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>

@@ -28,13 +28,6 @@ internal sealed class UnaidedLearner : IRemembered
     // The initial lead, in nats, for a specialist that has just passed the gate.
     private const double InitialLead = 15;
     private const double MaxWeight = 3;
-    private const int FittedRows = 32;
-
-    // Both models have learned the stored rows, so a smaller gain on them, in nats a row, is no reason to leave the usual mix.
-    private const double ClearGain = 0.1;
-
-    // The twin has learned the older classes at the full rate, so it usually gets more weight.
-    private static readonly double[] s_fittedShares = [0.3, 0.1, 0.5, 0.7, 0.9];
     private readonly ISiteModel _network;
     private readonly Ensemble _alone;
     private readonly CanoeSettings _settings;
@@ -122,24 +115,6 @@ internal sealed class UnaidedLearner : IRemembered
 
     /// <summary>Favours the twin, after a specialist was evicted.</summary>
     public void Discredit() => _lead = Math.Min(_lead, -InitialLead);
-
-    /// <summary>Sets the first share that fits the stored rows about as well as any other. Classes count equally.</summary>
-    public void FitShare(Ensemble helped, ExampleStore stored)
-    {
-        var classes = stored.Classes.Select(label => OfLabel(helped, label).Zip(OfLabel(_alone, label)).ToList()).ToList();
-        var enough = s_fittedShares.Max(FitOf) - ClearGain;
-        var chosen = s_fittedShares.FirstOrDefault(share => FitOf(share) >= enough, s_fittedShares[0]);
-        _lead = Math.Log(chosen / (1 - chosen)) / Temper;
-
-        double FitOf(double share) =>
-            classes.Average(rows => rows.Average(row => Math.Log((share * row.First) + ((1 - share) * row.Second))));
-
-        IEnumerable<double> OfLabel(Ensemble model, int label) =>
-            model
-                .Combined(BinaryTraining.Stack(stored.Spaced(label, FittedRows)))
-                .Chunk(_network.ClassCount)
-                .Select(logits => Math.Exp(Logits.LogLikelihood(logits, label)));
-    }
 
     /// <summary>Learns a batch with as many replayed rows as the site.</summary>
     public void Learn(ReadOnlySpan<float> samples, ReadOnlySpan<int> labels, ExampleStore replay)

@@ -35,7 +35,8 @@ public sealed class FlameEdgeResult : IDisposable
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
     /// <remarks>Each site of a Canoe job has its own <c>SITE/predictor.onnx</c>. Open it with <see cref="FlameEdgeModel"/>.
-    /// A job with an own loop or a Torch module has <c>model.safetensors</c>.</remarks>
+    /// A job with an own loop or a Torch module has <c>model.safetensors</c>,
+    /// and so has each site with a module.</remarks>
     public string Folder { get; }
 
     /// <summary>All rounds with their scores, and the outcome of each worker.</summary>

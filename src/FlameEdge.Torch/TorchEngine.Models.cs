@@ -11,10 +11,10 @@ public sealed partial class TorchEngine : IModuleEngine
     bool IModuleEngine.HasModule(string name) => _modules.ContainsKey(name);
 
     /// <inheritdoc/>
-    ILearnedModule IModuleEngine.Open(ModuleFile file)
+    ILearnedModule IModuleEngine.Open(ModuleFile file, ModulePart? part)
     {
         var create = _modules.GetValueOrDefault(file.Module) ?? throw file.Lacking();
         TorchRuntime.Start();
-        return LearnedModule.Of(file, create);
+        return LearnedModule.Of(file, part, create);
     }
 }

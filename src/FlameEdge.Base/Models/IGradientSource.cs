@@ -39,6 +39,14 @@ public sealed record TapPoint(string Name, string Kind, IReadOnlyList<int> Shape
             .Select(static point => point.Index)
             .LastOrDefault(points.Count);
 
+    /// <summary>The input of a model's last dense layer. It is the logits if the model has no such layer, or no other.</summary>
+    internal static TapPoint LastHiddenOf(IGradientSource source)
+    {
+        var points = source.TapPoints;
+        var last = points.Index().Skip(LastChainIn(points)).LastOrDefault(static point => point.Item.IsOf(s_dense)).Index;
+        return last == 0 ? points[^1] : (source as ILayerInputs)?.InputOf(last) ?? points[last - 1];
+    }
+
     private bool IsOf(string[] kinds) => kinds.Contains(Kind, StringComparer.OrdinalIgnoreCase);
 }
 

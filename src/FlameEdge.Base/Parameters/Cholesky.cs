@@ -1,22 +1,33 @@
 namespace FlameEdge.Parameters;
 
-/// <summary>Inverts a symmetric, positive definite matrix through its Cholesky factor.</summary>
-internal static class Cholesky
+/// <summary>Solves equations with a symmetric, positive definite matrix. The results hold NaN for any other matrix.</summary>
+internal sealed class Cholesky
 {
-    /// <summary>The inverse, row by row. It holds NaN if the matrix is not positive definite.</summary>
+    private readonly int _size;
+    private readonly double[] _factor;
+
+    /// <summary>Factors a matrix.</summary>
     /// <param name="size">Rows and columns.</param>
     /// <param name="matrix">Gives an entry of the lower triangle.</param>
-    public static double[] Inverse(int size, Func<int, int, double> matrix)
+    public Cholesky(int size, Func<int, int, double> matrix)
     {
-        var factor = new double[size * size];
+        _size = size;
+        _factor = new double[size * size];
         for (var i = 0; i < size; i++)
         {
             for (var j = 0; j <= i; j++)
             {
-                var rest = matrix(i, j) - PortableSums.Dot<double>(factor.AsSpan(i * size, j), factor.AsSpan(j * size, j));
-                factor[(i * size) + j] = i == j ? Math.Sqrt(rest) : rest / factor[(j * size) + j];
+                var rest = matrix(i, j) - PortableSums.Dot<double>(_factor.AsSpan(i * size, j), _factor.AsSpan(j * size, j));
+                _factor[(i * size) + j] = i == j ? Math.Sqrt(rest) : rest / _factor[(j * size) + j];
             }
         }
+    }
+
+    /// <summary>The inverse, row by row.</summary>
+    /// <inheritdoc cref="Cholesky(int, Func{int, int, double})" path="/param"/>
+    public static double[] Inverse(int size, Func<int, int, double> matrix)
+    {
+        var factor = new Cholesky(size, matrix)._factor;
 
         // Row j of this holds column j of the factor's inverse.
         var columns = new double[size * size];
@@ -36,5 +47,34 @@ internal static class Cholesky
         }
 
         return inverse;
+    }
+
+    /// <summary>Maps a vector so that its squared length is vᵀ M⁻¹ v. With a covariance, that is the Mahalanobis distance.</summary>
+    public double[] Whiten(ReadOnlySpan<double> vector)
+    {
+        var white = new double[_size];
+        for (var i = 0; i < _size; i++)
+        {
+            var known = PortableSums.Dot<double>(_factor.AsSpan(i * _size, i), white.AsSpan(0, i));
+            white[i] = (vector[i] - known) / _factor[(i * _size) + i];
+        }
+
+        return white;
+    }
+
+    /// <summary>Returns M⁻¹ v.</summary>
+    public double[] Solve(ReadOnlySpan<double> vector)
+    {
+        var solved = Whiten(vector);
+        for (var i = _size - 1; i >= 0; i--)
+        {
+            solved[i] /= _factor[(i * _size) + i];
+            for (var j = 0; j < i; j++)
+            {
+                solved[j] -= _factor[(i * _size) + j] * solved[i];
+            }
+        }
+
+        return solved;
     }
 }

@@ -128,4 +128,7 @@ public enum Refusal
 
     /// <summary>The received bytes are not a packet.</summary>
     Unreadable,
+
+    /// <summary>The helper's class looks like another class of this site: labels are swapped, or the machines differ too much.</summary>
+    OtherLabels,
 }

@@ -1,33 +1,58 @@
-using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>A specialist for a class of which the site has too few rows to fit it. It names its class above a limit (our design).</summary>
+/// <summary>A specialist for a class of which the site has too few rows to fit it. Either of its scores can name the class.</summary>
 /// <param name="Stage">The specialist, as it has arrived.</param>
-/// <param name="Limit">A score of at least 0, which about a hundredth of the stored rows of any other class may exceed.</param>
-internal sealed record AheadSpecialist(Stage Stage, float Limit)
+/// <param name="First">The specialist's own score.</param>
+/// <param name="Second">Its <see cref="SecondScore"/>; null without the helper's means, and if they do not fit the site's rows.</param>
+internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, LimitedScore? Second)
 {
-    private const double ShareBelow = 0.99;
+    // In 60 trials with right labels, the swap ratio was never below 0.1, and three times below 0.3.
+    private const double SwappedBelow = 0.1;
+    private const double UnusableBelow = 0.3;
+    private const double DoubtfulBelow = 1;
 
-    /// <summary>Sets the limit by the stored rows of the other classes. Returns null if a score is not finite.</summary>
+    // A guessed mean may lie on a known class. All leads are small there, and new rows cross a low limit by chance.
+    private const float LeastSecondLimit = 1.5f;
+    private const float LeastLimitInDoubt = 4;
+
+    // The inputs for all stored rows take at most 16 MB, unless that leaves a class too few rows for its limit.
+    private const int MaxValues = 4 << 20;
+    private const int LeastRows = 100;
+
+    /// <summary>True if a class of the site clearly looks like the helper's class that was borrowed.</summary>
+    public bool HasSwappedLabels { get; private init; }
+
+    /// <summary>Sets the limits by the stored rows of the other classes. Returns null if a first score is not finite.</summary>
     public static AheadSpecialist? Of(Stage stage, ExampleStore stored)
     {
-        var limit = 0f;
-        foreach (var other in stored.Classes.Where(label => label != stage.Label))
+        var most = Math.Max(LeastRows, MaxValues / stage.Network.FeatureCount / stored.ClassCount);
+        float[][] inputs = [.. Enumerable.Range(0, stored.ClassCount).Select(label => InputsOf(stage, stored.Spaced(label, most)))];
+        float[][] others = [.. stored.Classes.Where(label => label != stage.Label).Select(label => inputs[label])];
+        if (stage.Patched is { HasFailed: true } || LimitedScore.Of(stage.Network, others, least: 0) is not { } first)
         {
-            var batches = stored.Rows(other).Chunk(NetworkFront.RowsAtOnce);
-            float[] scores = [.. batches.SelectMany(rows => stage.Score(BinaryTraining.Stack(rows)).ToArray()).Order()];
-            if (!TensorPrimitives.IsFiniteAll<float>(scores) || stage.Patched is { HasFailed: true })
-            {
-                return null;
-            }
-
-            var place = ShareBelow * (scores.Length - 1);
-            limit = Math.Max(limit, float.Lerp(scores[(int)place], scores[(int)Math.Ceiling(place)], (float)(place % 1)));
+            return null;
         }
 
-        return new(stage, limit);
+        var second = SecondScore.Of(stage, inputs);
+        var least = second?.SwapRatio < DoubtfulBelow ? LeastLimitInDoubt : LeastSecondLimit;
+        return new(stage, first, second is { SwapRatio: >= UnusableBelow } ? LimitedScore.Of(second.Leads, others, least) : null)
+        {
+            HasSwappedLabels = second?.SwapRatio < SwappedBelow,
+        };
+    }
+
+    /// <summary>The second scores of specialists, and then their first scores. A later group overrules an earlier one.</summary>
+    /// <remarks>A second score knows nothing of other borrowed classes, and its values are often larger.</remarks>
+    public static IEnumerable<(Stage Stage, LimitedScore Score)[]> GroupsOf(IReadOnlyList<AheadSpecialist> specialists)
+    {
+        (Stage, LimitedScore)[][] groups =
+        [
+            [.. specialists.Where(static one => one.Second is not null).Select(static one => (one.Stage, one.Second!))], // Not null here.
+            [.. specialists.Select(static one => (one.Stage, one.First))],
+        ];
+        return groups.Where(static group => group.Length > 0);
     }
 
     /// <summary>Above a limit, sets the class's logit to the row's largest logit, plus the score, minus the limit.</summary>
@@ -36,18 +61,20 @@ internal sealed record AheadSpecialist(Stage Stage, float Limit)
     /// <param name="logits">The site's answer without these specialists, [rows, classes].</param>
     public static void Apply(IReadOnlyList<AheadSpecialist> specialists, ReadOnlyMemory<float> samples, float[] logits, int classes)
     {
-        float[]? largest = null;
-        foreach (var (stage, limit) in specialists)
+        var inputs = specialists.ToDictionary(static one => one.Stage, one => one.Stage.Inputs(samples));
+        foreach (var group in GroupsOf(specialists))
         {
-            largest ??= [.. logits.Chunk(classes).Select(static row => row.Max())];
-            var scores = stage.Score(samples);
-            for (var row = 0; row < largest.Length; row++)
+            float[] largest = [.. logits.Chunk(classes).Select(static row => row.Max())];
+            foreach (var (stage, score) in group)
             {
-                if (scores[row] > limit)
+                foreach (var (row, lead) in score.Leads(inputs[stage]).Index().Where(static one => one.Item > 0))
                 {
-                    logits[(row * classes) + stage.Label] = largest[row] + (scores[row] - limit);
+                    logits[(row * classes) + stage.Label] = largest[row] + lead;
                 }
             }
         }
     }
+
+    private static float[] InputsOf(Stage stage, float[][] rows) =>
+        [.. rows.Chunk(NetworkFront.RowsAtOnce).SelectMany(some => stage.Inputs(BinaryTraining.Stack(some)).ToArray())];
 }

@@ -36,6 +36,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>The front of a site's own network that turns samples into the network's inputs; null for other specialists.</summary>
     internal PatchedFront? Patched { get; init; }
 
+    /// <summary>The helper's <see cref="MeanOffset"/> from each other class that it has sent one for.</summary>
+    internal IReadOnlyList<KeyValuePair<int, double[]>> Offsets { get; init; } = [];
+
     /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
@@ -193,4 +196,8 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
 /// <param name="Content">Hash of the packet's bytes.</param>
 /// <param name="ModelHash">The model that it was extracted from. Revoking that model removes all its specialists.</param>
 /// <param name="Expires">The time after which it must not be installed.</param>
-public sealed record PacketOrigin(string Helper, ulong Content, ulong ModelHash, DateTimeOffset Expires);
+public sealed record PacketOrigin(string Helper, ulong Content, ulong ModelHash, DateTimeOffset Expires)
+{
+    /// <summary>The origin of a specialist that a helper has not sent yet.</summary>
+    internal static PacketOrigin Nowhere { get; } = new("", 0, 0, DateTimeOffset.MaxValue);
+}

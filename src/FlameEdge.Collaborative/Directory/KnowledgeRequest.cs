@@ -24,6 +24,9 @@ public sealed record KnowledgeRequest
     /// <summary>True if the target has learned its last batch, and asks for classes that it has not met.</summary>
     internal bool IsAhead { get; init; }
 
+    /// <summary>True if the target reads the offsets of class means. Earlier versions refuse such a packet.</summary>
+    internal bool TakesOffsets { get; init; }
+
     /// <summary>The target's number of labelled rows for each label id. It is used to compare the target with helpers.</summary>
     public required IReadOnlyDictionary<ulong, double> Counts { get; init; }
 

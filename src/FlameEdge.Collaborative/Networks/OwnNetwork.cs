@@ -26,6 +26,7 @@ internal sealed class OwnNetwork : ISiteModel, IRemembered
     private readonly float[] _stepped;
     private readonly float[] _velocity;
     private NetworkFront? _front;
+    private IGradientPass? _hiddenPass;
     private OwnNetwork? _twin;
     private long _steps;
 
@@ -73,6 +74,12 @@ internal sealed class OwnNetwork : ISiteModel, IRemembered
 
     /// <summary>The value that the heads of specialists read.</summary>
     public TapPoint FrontEnd { get; }
+
+    /// <summary>The value that a computed last layer reads.</summary>
+    public TapPoint LastHidden => field ??= TapPoint.LastHiddenOf((IGradientSource)_trainer);
+
+    /// <summary>A pass whose only tap is <see cref="LastHidden"/>. It is opened when it is first needed.</summary>
+    public IGradientPass HiddenPass => _hiddenPass ??= ((IGradientSource)_trainer).OpenPass([LastHidden.Name]);
 
     /// <summary>Identifies the model's file, whose frozen tensors are not among the parameters; 0 without a file.</summary>
     public ulong FileHash { get; init; }
@@ -149,6 +156,7 @@ internal sealed class OwnNetwork : ISiteModel, IRemembered
     {
         _twin?.Dispose();
         _front?.Dispose();
+        _hiddenPass?.Dispose();
         _pass.Dispose();
         _trainer.Dispose();
     }

@@ -49,6 +49,15 @@ public sealed record ClassKnowledge
     /// <summary>For a relative specialist, the lowest and the highest z of each input in turn; null without a range.</summary>
     internal sbyte[]? Range { get; init; }
 
+    /// <summary>Where the class lies, seen from other classes. Specialists of one packet that have offsets name the same classes.</summary>
+    internal IReadOnlyList<MeanOffset> Offsets { get; init; } = [];
+
+    /// <summary>The number of values in an offset: the units of the first layer, or the inputs if there is only one layer.</summary>
+    internal int OffsetWidth =>
+        Scattered is [var only] ? only.Inputs
+        : Scattered is [var first, ..] ? first.Units
+        : Layers[0].Units;
+
     /// <summary>The deltas against a common ancestor, if the packet has them.</summary>
     public AlignedDelta? Aligned { get; init; }
 

@@ -5,9 +5,10 @@ namespace FlameEdge.Collaborative.Packets;
 // Reads the part of a packet for each class.
 public ref partial struct PacketReader
 {
-    private ClassKnowledge Class(int inputs)
+    private ClassKnowledge Class(int inputs, out bool hasOffsets)
     {
         var flags = Byte();
+        hasOffsets = (flags & PacketWriter.HasOffsets) != 0;
         if (
             flags
             > (
@@ -17,6 +18,7 @@ public ref partial struct PacketReader
                 | PacketWriter.IsScattered
                 | PacketWriter.HasValue
                 | PacketWriter.HasRange
+                | PacketWriter.HasOffsets
             )
         )
         {
@@ -43,6 +45,28 @@ public ref partial struct PacketReader
             Aligned = (flags & PacketWriter.HasAligned) != 0 ? Aligned() : null,
             Range = (flags & PacketWriter.HasRange) != 0 ? Signed(2 * inputs) : null,
         };
+    }
+
+    // The offsets follow all classes, because they share their label ids.
+    private void Offsets(ClassKnowledge[] classes, List<int> withOffsets)
+    {
+        var labels = new ulong[withOffsets.Count == 0 ? 0 : Count(Byte(), 1, MeanOffset.MaxClasses, "classes with offsets")];
+        for (var i = 0; i < labels.Length; i++)
+        {
+            labels[i] = Long() is var label && !labels.AsSpan(0, i).Contains(label) ? label : throw Fault("an offset occurs twice");
+        }
+
+        foreach (var at in withOffsets)
+        {
+            var width = Count((uint)classes[at].OffsetWidth, 1, SpecialistUnits.MaxWidth, "units with offsets");
+            var offsets = new MeanOffset[labels.Length];
+            for (var i = 0; i < offsets.Length; i++)
+            {
+                offsets[i] = new(labels[i], Scale(), Signed(width));
+            }
+
+            classes[at] = classes[at] with { Offsets = offsets };
+        }
     }
 
     private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) =>

@@ -85,15 +85,18 @@ public ref partial struct PacketReader
         var patch = hasPatch ? Patch(inputs) : null;
 
         var classes = new ClassKnowledge[Count(Byte(), 1, byte.MaxValue, "classes")];
+        List<int> withOffsets = [];
         for (var i = 0; i < classes.Length; i++)
         {
-            classes[i] = Class(inputs);
+            classes[i] = Class(inputs, out var hasOffsets);
+            withOffsets.AddRange(hasOffsets ? [i] : []);
             if (hasPatch && classes[i] is not { Scattered.Count: 1, Channels.Count: 0, Aligned: null, Range: null })
             {
                 throw Fault("a class of a patch has one layer of single weights, and nothing else");
             }
         }
 
+        Offsets(classes, withOffsets);
         return new KnowledgePacket
         {
             ModelHash = model,

@@ -16,6 +16,7 @@ public static partial class PacketWriter
                 | (knowledge.Scattered.Count > 0 ? IsScattered : 0)
                 | (knowledge.Value is not null ? HasValue : 0)
                 | (knowledge.Range is not null ? HasRange : 0)
+                | (knowledge.Offsets.Count > 0 ? HasOffsets : 0)
             )
         );
         Number(writer, knowledge.LabelId);

@@ -22,6 +22,7 @@ public static partial class PacketWriter
     internal const byte IsScattered = 8;
     internal const byte HasValue = 16;
     internal const byte HasRange = 32;
+    internal const byte HasOffsets = 64;
 
     /// <summary>The bytes of a packet of specialists.</summary>
     public static byte[] Write(KnowledgePacket packet)
@@ -47,6 +48,7 @@ public static partial class PacketWriter
             Class(writer, knowledge);
         }
 
+        Offsets(writer, [.. packet.Classes.Select(static knowledge => knowledge.Offsets).Where(static offsets => offsets.Count > 0)]);
         return Sealed(writer);
     }
 
@@ -97,6 +99,26 @@ public static partial class PacketWriter
 
     /// <summary>Returns the hash of a packet's bytes, which identifies it in caches and in records of origin.</summary>
     public static ulong ContentHash(ReadOnlySpan<byte> packet) => XxHash3.HashToUInt64(packet);
+
+    private static void Offsets(ArrayBufferWriter<byte> writer, IReadOnlyList<MeanOffset>[] ofClasses)
+    {
+        if (ofClasses is not [var first, ..])
+        {
+            return;
+        }
+
+        Byte(writer, (byte)first.Count);
+        foreach (var offset in first)
+        {
+            Number(writer, offset.LabelId);
+        }
+
+        foreach (var offset in ofClasses.SelectMany(static offsets => offsets))
+        {
+            Number(writer, BitConverter.HalfToUInt16Bits(offset.Scale));
+            Signed(writer, offset.Steps);
+        }
+    }
 
     private static void Patch(ArrayBufferWriter<byte> writer, Patch patch)
     {

@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
+using FlameEdge.Collaborative.Ending;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Regression;
 using FlameEdge.Collaborative.Streams;
@@ -33,10 +34,32 @@ internal sealed class FinalScoring(RoleContext context, ISite site, IBatchSource
     {
         var learned = await context.LoadAsync(own.Id, cancellationToken);
         var (on, rows) =
-            await TryLoadAsync(EvaluationOf(context.Plan), cancellationToken) is { } named ? (FinalScore.Evaluation, named)
-            : await TryLoadAsync(own.HoldOut > 0 ? own : null, cancellationToken) is { } held ? (FinalScore.HeldOut, held)
+            await TryLoadAsync(EvaluationOf(context.Plan), isQuiet: false, cancellationToken) is { } named ? (FinalScore.Evaluation, named)
+            : await TryLoadAsync(own.HoldOut > 0 ? own : null, isQuiet: false, cancellationToken) is { } held ? (FinalScore.HeldOut, held)
             : (FinalScore.Training, learned);
         return await context.Compute.RunAsync(1, () => Score(on, rows, learned, cancellationToken), cancellationToken);
+    }
+
+    /// <summary>Compares both last layers of a site on its held-out rows of the classes that it has met; null without such rows.</summary>
+    /// <remarks>The job's evaluation rows are left for the score.</remarks>
+    public async Task<LayerContest?> CompareLayersAsync(Site own, DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        if (
+            own.Final is not { Layer: not null } computed
+            || await TryLoadAsync(dataset.HoldOut > 0 ? dataset : null, isQuiet: true, cancellationToken) is not { } rows
+        )
+        {
+            return null;
+        }
+
+        var learned = computed with { Layer = null };
+        var parts = Chosen(rows.Count).Where(row => own.Knows(rows.Labels.Span[row])).Chunk(NetworkFront.RowsAtOnce).Select(rows.Of);
+        return await context.Compute.RunAsync(1, () => LayerContest.Of(parts.SelectMany(Judged)), cancellationToken);
+
+        IEnumerable<(int, bool, bool)> Judged(Dataset part) => part.Labels.ToArray().Zip(AreRight(computed, part), AreRight(learned, part));
+
+        IEnumerable<bool> AreRight(FinalModel model, Dataset part) =>
+            model.Predict(part.Features).Chunk(source.Classes.Count).Select((one, row) => Scoring.ArgMax(one) == part.Labels.Span[row]);
     }
 
     // If sites also learn from the evaluation dataset, only its held-out rows count.
@@ -46,7 +69,7 @@ internal sealed class FinalScoring(RoleContext context, ISite site, IBatchSource
         : plan.Job.Datasets[id] with { HoldOut = 0 };
 
     // A gateway need not have the evaluation data. The site has learned all the same, so it takes the next kind of rows.
-    private async Task<Dataset?> TryLoadAsync(DatasetSpec? dataset, CancellationToken cancellationToken)
+    private async Task<Dataset?> TryLoadAsync(DatasetSpec? dataset, bool isQuiet, CancellationToken cancellationToken)
     {
         if (dataset is null)
         {
@@ -61,7 +84,11 @@ internal sealed class FinalScoring(RoleContext context, ISite site, IBatchSource
         }
         catch (Exception error) when (error is DatasetException or TopologyException)
         {
-            context.Observer.Say(context.Worker.Id, $"is not scored on '{dataset.Id}': {error.Message}");
+            if (!isQuiet)
+            {
+                context.Observer.Say(context.Worker.Id, $"is not scored on '{dataset.Id}': {error.Message}");
+            }
+
             return null;
         }
     }

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Ending;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models.Description;
 using FlameEdge.Tasklets;
@@ -12,6 +13,7 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
 {
     private (long Batches, int Revoked, int Ahead)? _stored;
     private List<string?> _lines = [];
+    private LayerContest? _contest;
 
     /// <summary>What the site has borrowed.</summary>
     public LoanBook Book { get; } = new(context.State, context.Worker.Id, site, source.Classes);
@@ -28,6 +30,19 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
 
     private IReadOnlyList<AheadSpecialist> Ahead => (site as Site)?.Ahead.Specialists ?? [];
 
+    /// <summary>Computes the site's last layer, and keeps the learned one if that is clearly better on held-out rows.</summary>
+    public async Task FinishAsync(Site own, CancellationToken cancellationToken)
+    {
+        await context.Compute.RunAsync(1, own.Finish, cancellationToken);
+        _contest = Dataset is { } rows
+            ? await new FinalScoring(context, site, source).CompareLayersAsync(own, rows, cancellationToken)
+            : null;
+        if (_contest is { IsLearnedBetter: true })
+        {
+            own.KeepLearnedLayer();
+        }
+    }
+
     /// <summary>Scores the site and stores its model. A later call does so again only if the model has changed.</summary>
     public async Task StoreAsync(CancellationToken cancellationToken)
     {
@@ -43,7 +58,13 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
         var score = Dataset is { } own
             ? await scoring.OnDatasetsAsync(own, cancellationToken)
             : await scoring.OnStreamAsync(cancellationToken);
-        var summary = new SiteSummary(site.Batches, score, [.. Book.Loans, .. Loan.AheadOf(Ahead, Names)], Lacking());
+        var summary = new SiteSummary(site.Batches, score, [.. EarlyLoans(), .. Loan.AheadOf(Ahead, Names)], Lacking())
+        {
+            LastLayer =
+                (site as Site)?.Final is not { } final ? null
+                : final.Layer is null ? "learned"
+                : "computed",
+        };
         _lines = [.. LinesOf(summary)];
         if (context.Observer is ISiteResults results)
         {
@@ -63,6 +84,16 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
 
         _lines = [];
     }
+
+    private IEnumerable<Loan> EarlyLoans() => Book.Loans.Select(loan => site is Site { Final: not null } ? loan with { InUse = [] } : loan);
+
+    private string? LayerLine() =>
+        _contest is { IsLearnedBetter: true, Learned: var learned, Computed: var computed }
+            ? "keeps its learned last layer, which is clearly better on its held-out rows: "
+                + FormattableString.Invariant($"a mean recall of {learned:0.00}, against {computed:0.00} with a computed one")
+        : site is Site { Final.Layer: null, KnownClasses: > 0 }
+            ? "cannot compute a last layer, because its network's values are not finite; standardize the rows, or lower canoe.aloneRate"
+        : null;
 
     private string[] Lacking() =>
         site is Site own && context.Job.Canoe.Stream is null
@@ -84,6 +115,7 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
                 { On: FinalScore.Training } score => $"{score.Line()}; for a score on new rows, write holdOut: 20% in the dataset",
                 var score => score.Line(),
             },
+            LayerLine(),
             .. summary.Borrowed.Select(static loan => loan.Line()).DefaultIfEmpty("has borrowed nothing"),
             summary.Lacks is [] ? null : $"its model lacks {string.Join(", ", summary.Lacks)}: it has no such rows, and {WhyLacking()}",
         ];

@@ -156,6 +156,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             {
                 null => $"uses what {Agent(verdict.Helper)} knows of {Name(verdict.LabelId)}",
                 Refusal.Untested => $"waits for rows to test what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}",
+                Refusal.OtherLabels => $"does not use what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}: "
+                    + "it looks like another class of this site. Check whether the two sites have swapped labels",
                 _ => $"does not use what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}: {verdict.Refusal}",
             }
         );

@@ -132,17 +132,17 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
         if (IsStreamOver && _site is Site site)
         {
-            _events!.Practised(await context.Compute.RunAsync(1, () => Finish(site, batch.Labels.Length), cancellationToken));
+            _events!.Practised(await context.Compute.RunAsync(1, () => MakeLastSteps(site, batch.Labels.Length), cancellationToken));
         }
 
         await context.LearnedAsync(cancellationToken);
     }
 
-    // Returns the steps of practice. A further batch that tests late help changes the mix, so the final steps follow it again.
-    private int Finish(Site site, int batchRows)
+    // Returns the steps of practice. A further batch that tests late help changes the network, so the final steps follow it again.
+    private int MakeLastSteps(Site site, int batchRows)
     {
         var practised = _source is DatasetBatches && Index == _source.Length ? site.Practise(batchRows) : 0;
-        site.Finish(batchRows);
+        site.MakeFinalSteps(batchRows);
         return practised;
     }
 
@@ -191,19 +191,13 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         }
     }
 
-    private async Task BorrowAheadAsync(Site site, CancellationToken cancellationToken)
+    private async Task FinishAsync(Site site, CancellationToken cancellationToken)
     {
         var borrows = CanoeTerms.BorrowsAhead(_spec);
         site.RemoveRevoked();
         site.Ahead.Remove(origin => !borrows || _spec.Denied.Contains(origin.Helper));
-
-        // The final steps of an own network weaken the help for a class with few rows.
-        if (borrows || _model is OwnNetwork)
-        {
-            site.Ahead.Lift();
-        }
-
-        if (!borrows || _messages!.IsOver) // The first step has set all fields.
+        await _end!.FinishAsync(site, cancellationToken); // The first step has set all fields.
+        if (!borrows || _messages!.IsOver)
         {
             return;
         }
@@ -212,7 +206,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         if (site.Ahead.Wanted.Any())
         {
             // Other sites may learn for much longer, and the job may be stopped meanwhile.
-            await _end!.StoreAsync(cancellationToken);
+            await _end.StoreAsync(cancellationToken);
             await new AheadBorrowing(context, site, _messages, _events!, KeepAsync).RunAsync(cancellationToken);
         }
     }
@@ -220,7 +214,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
-        await (_site is Site site && _spec.Stream is null ? BorrowAheadAsync(site, cancellationToken) : Task.CompletedTask);
+        await (_site is Site site && _spec.Stream is null ? FinishAsync(site, cancellationToken) : Task.CompletedTask);
         await (IsFollower ? Task.CompletedTask : _end!.ReportAsync(cancellationToken)); // A follower still learns.
         _messages!.Done(Batch);
         while (!_messages.IsOver)

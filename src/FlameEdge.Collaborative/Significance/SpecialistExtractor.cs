@@ -16,7 +16,6 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
 {
     private const int BatchRows = 32;
     private const float RepairRate = 0.02f;
-    private static readonly PacketOrigin s_nowhere = new("", 0, 0, DateTimeOffset.MaxValue);
 
     /// <summary>
     /// Extracts the specialist for <paramref name="label"/> from <paramref name="model"/>. Returns null if there are too few
@@ -51,7 +50,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         }
 
         var cut = known is not null && known.Averaging == averaging ? SpecialistCut.Of(known) : Cut(model, rows, label, averaging);
-        var stage = new Stage(0, cut.Network, averaging, s_nowhere, cut.Front);
+        var stage = new Stage(0, cut.Network, averaging, PacketOrigin.Nowhere, cut.Front);
         var mask = settings.ScatteredWeights > 0 ? WeightSelection.Mask(stage, rows, settings.ScatteredWeights) : null;
         Repair(stage, rows, mask, random);
         Calibrate(stage, rows);
@@ -70,7 +69,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     internal ClassKnowledge? Head(ulong labelId, HeldOutRows rows, PortableRandom random)
     {
         var averaging = InputAveraging.None(rows.Positives[0].Length);
-        var stage = new Stage(0, DenseNetwork.Drawn(random.NextBits(), [averaging.Inputs, 1]), averaging, s_nowhere);
+        var stage = new Stage(0, DenseNetwork.Drawn(random.NextBits(), [averaging.Inputs, 1]), averaging, PacketOrigin.Nowhere);
         Repair(stage, rows, mask: null, random);
         Calibrate(stage, rows);
         if (!ClassKnowledge.CanHold(stage.Network))
@@ -228,7 +227,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
 
     private static KnowledgeClaims Test(ClassKnowledge knowledge, HeldOutRows rows, InputAveraging averaging)
     {
-        var stage = new Stage(0, knowledge.Restore(), averaging, s_nowhere, knowledge.RestoreFront());
+        var stage = new Stage(0, knowledge.Restore(), averaging, PacketOrigin.Nowhere, knowledge.RestoreFront());
         var positives = stage.Score(BinaryTraining.Stack(rows.HeldPositives)).ToArray();
         var negatives = stage.Score(BinaryTraining.Stack(rows.HeldNegatives)).ToArray();
         var balanced = (BinaryTraining.PositiveRate(positives) + 1 - BinaryTraining.PositiveRate(negatives)) / 2;

@@ -12,6 +12,9 @@ namespace FlameEdge.Onnx.CExport;
 /// <summary>The parts of a predictor that a header is made of. Rejects what a header cannot compute.</summary>
 internal sealed class ExportedModel
 {
+    /// <summary>The operator that puts the standardized row before a layer's outputs, for the last layer of a Canoe site.</summary>
+    public const string RowJoin = "Concat";
+
     private const string Advice = "Learn a model of the kind trees, mlp or softmax";
 
     private static readonly string[] s_operators = [TreeChecks.Operator, "Gemm", "Relu", "Tanh", "Sigmoid", "Flatten", "Identity"];
@@ -83,13 +86,19 @@ internal sealed class ExportedModel
         }
 
         var layers = nodes[(first + 1)..(last + 1)];
-        string[] others = [.. layers.Select(static node => node.OpType).Except(s_operators, StringComparer.Ordinal)];
+        var row = layers.Find(static node => node.OpType is not ("Flatten" or "Identity"))?.Input.FirstOrDefault();
+        bool JoinsRow(NodeProto node) => node is { OpType: RowJoin, Input: [var front, _] } && front == row && node.Int("axis", 0) == 1;
+        string[] others =
+        [
+            .. layers.Where(node => !JoinsRow(node)).Select(static node => node.OpType).Except(s_operators, StringComparer.Ordinal),
+        ];
         if (others.Length > 0)
         {
             throw Unsupported($"the {(others.Length == 1 ? "operator" : "operators")} {string.Join(", ", others)}");
         }
 
-        return layers.Zip(nodes.Skip(first)).All(static pair => pair.First.Input.FirstOrDefault() == pair.Second.Output.FirstOrDefault())
+        var taken = layers.Select(node => node.Input.ElementAtOrDefault(JoinsRow(node) ? 1 : 0));
+        return taken.Zip(nodes.Skip(first)).All(static pair => pair.First == pair.Second.Output.FirstOrDefault())
             ? [.. layers.Where(static node => node.OpType is not ("Flatten" or "Identity"))]
             : throw Unsupported("layers that branch");
     }

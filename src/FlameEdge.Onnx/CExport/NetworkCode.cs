@@ -26,9 +26,20 @@ internal static class NetworkCode
         var width = model.Row.Scales.Count;
         int[] sizes = [width, 0];
         var side = 0;
-        List<string> steps = [Each(width, WriteScales(source, model.Row))];
+        var (inputs, standardized) = (width, WriteScales(source, model.Row));
+        List<string> steps = [Each(inputs, $"a[i] = {standardized};")];
         foreach (var (number, layer) in model.Layers.Index())
         {
+            if (layer.OpType == ExportedModel.RowJoin)
+            {
+                var array = s_arrays[side];
+                steps.Add(Invariant($"for (int32_t i = {width - 1}; i >= 0; i--) {array}[i + {inputs}] = {array}[i];"));
+                steps.Add(Each(inputs, $"{array}[i] = {standardized};"));
+                width += inputs;
+                sizes[side] = Math.Max(sizes[side], width);
+                continue;
+            }
+
             if (layer.OpType != "Gemm")
             {
                 steps.Add(Each(width, Activation(model, layer, $"{s_arrays[side]}[i]")));
@@ -59,14 +70,14 @@ internal static class NetworkCode
         source.Reserve(200 + tanhBytes + (60L * model.Layers.Count), (long)sizeof(float) * sizes.Sum());
     }
 
-    // Returns the statement that standardizes a value.
+    // Returns the expression that standardizes a value.
     private static string WriteScales(CSource source, RowCode row)
     {
         source.Code("/* The network. A center is a mean that is rounded to float, and its offset corrects this rounding. */");
         source.Floats("centers", row.Scales.Select(static scale => scale.Center));
         source.Floats("factors", row.Scales.Select(static scale => (float)(scale.Scale / scale.Deviation)));
         source.Floats("offsets", row.Scales.Select(static scale => scale.Of(scale.Center)));
-        return $"a[i] = {(row.FillsMissing ? "isnan(row[i]) ? 0.0f : " : "")}(row[i] - $_centers[i]) * $_factors[i] + $_offsets[i];";
+        return $"{(row.FillsMissing ? "isnan(row[i]) ? 0.0f : " : "")}(row[i] - $_centers[i]) * $_factors[i] + $_offsets[i]";
     }
 
     private static string Each(int count, string statement) => Invariant($"for (int32_t i = 0; i < {count}; i++) {statement}");

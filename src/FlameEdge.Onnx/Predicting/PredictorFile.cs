@@ -96,6 +96,23 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
         );
     }
 
+    /// <summary>Checks a graph. Without this, the runtime would open any file that a tensor names.</summary>
+    /// <exception cref="ModelMismatchException">A tensor or a node is not allowed.</exception>
+    public static void Check(GraphProto graph, string name)
+    {
+        SizeLimits.CheckAxes(graph, name);
+        foreach (var tensor in graph.Initializer)
+        {
+            Tensors.Check(tensor, name);
+        }
+
+        foreach (var node in graph.Node)
+        {
+            NodeChecks.Check(node, name);
+            TreeChecks.Check(node, name);
+        }
+    }
+
     private static void Check(ModelProto model, string name)
     {
         if (model.MetadataProps.FirstOrDefault(property => property.Key == ModelMetadata.Rows) is not { } rows)
@@ -110,17 +127,6 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
             );
         }
 
-        // Without these checks, the runtime would open any file that a tensor names.
-        SizeLimits.CheckAxes(model.Graph ?? new(), name);
-        foreach (var tensor in model.Graph?.Initializer ?? [])
-        {
-            Tensors.Check(tensor, name);
-        }
-
-        foreach (var node in model.Graph?.Node ?? [])
-        {
-            NodeChecks.Check(node, name);
-            TreeChecks.Check(node, name);
-        }
+        Check(model.Graph ?? new(), name);
     }
 }

@@ -190,7 +190,7 @@ internal sealed class RunResults(
             Directory.CreateDirectory(Path.Combine(folder, worker.Value));
             List<string> files = [];
             Write($"{worker}/site.json", result.Summary.ToJson(), files);
-            foreach (var name in new[] { SiteFile.Predictor, SiteFile.Network })
+            foreach (var name in SiteFile.Names)
             {
                 WriteOrRemove($"{worker}/{name}", name == file.Name ? file.Content : null, files);
             }

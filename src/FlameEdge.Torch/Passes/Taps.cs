@@ -19,8 +19,11 @@ internal static class Taps
         var first = TapPoint.LastChainIn(points);
         return first == 0 ? null
             : first == points.Count ? points[^1]
-            : PointsOf(network, ofInputs: true)[first];
+            : InputOf(network, first);
     }
+
+    /// <inheritdoc cref="ILayerInputs.InputOf"/>
+    public static TapPoint InputOf(Network network, int point) => PointsOf(network, ofInputs: true)[point];
 
     private static TapPoint[] PointsOf(Network network, bool ofInputs)
     {

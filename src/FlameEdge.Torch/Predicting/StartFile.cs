@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
+using FlameEdge.Models.Modules;
 using FlameEdge.Topology;
 using FlameEdge.Torch.Modules;
 
@@ -65,10 +66,8 @@ internal static class StartFile
     private static void Load(TorchWeights weights, ModelSpec model, string path, string[] renewed)
     {
         using var file = WeightFiles.Open(path, model.Folder);
-        var used = file.Header with
-        {
-            Entries = [.. file.Header.Entries.ExceptBy(renewed, static one => one.Name, StringComparer.Ordinal)],
-        };
+        var plain = file.Header.Entries.Where(static one => !ModulePart.IsOfSite(one));
+        var used = file.Header with { Entries = [.. plain.ExceptBy(renewed, static one => one.Name, StringComparer.Ordinal)] };
         var owner = $"the module '{model.Module}'";
         if (used.Entries.Count == 0)
         {

@@ -49,6 +49,30 @@ public sealed class HeaderTests : Tool
         await CheckAsync(bench, bench.Read(Path.Combine(Presses, "today.csv")), "gcc", "--leaves", "int16");
     }
 
+    [Fact]
+    public async Task A_canoe_site_without_borrowed_help_agrees_with_the_tool()
+    {
+        var job = Write(
+            "canoe.yaml",
+            $$"""
+            job: presses
+            topology:
+              roles: [{ name: site, isDataConsumer: true }]
+              channels:
+                - { name: metadata, pair: [site, site], funcTags: { site: [announce] } }
+                - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
+            datasets: [{ name: presses, devices: [press-1, press-3], path: '{{Presses}}/{device}.csv', label: state, standardize: pooled }]
+            model: { kind: mlp, hidden: [16, 8] }
+            canoe: { classes: [normal, oil leak, overheating, worn bearing], collaborates: false }
+            """
+        );
+        var (exit, _, error) = await RunAsync("run", job, "--simulate", "--out", Path.Combine(Folder, "out"));
+        Assert.True(exit == Agent.ExitCode.Ok, error);
+        using var bench = new HeaderBench(Path.Combine(Folder, "out", "site_0", "predictor.onnx"));
+
+        await CheckAsync(bench, bench.Read(Path.Combine(Presses, "today.csv")), "gcc");
+    }
+
     [Theory]
     [InlineData("mlp", "relu", LossKind.CrossEntropy, "clang")]
     [InlineData("mlp", "tanh", LossKind.BinaryCrossEntropy, "gcc")]

@@ -37,7 +37,8 @@ public sealed class SiteResultTests : Tool
         File.Delete(PredictorOf(0));
         var resumed = await RunJobAsync(job, "--resume");
 
-        var loan = $"site_0: has borrowed bearing from site_1 in {Events().Single(static one => one.Event == "received").Bytes} bytes\n";
+        var bytes = Events().Single(static one => one.Event == "received").Bytes;
+        var loan = $"site_0: has borrowed bearing from site_1 in {bytes} bytes; it no longer uses the help for bearing\n";
         Assert.Contains(loan, output, StringComparison.Ordinal);
         Assert.Contains(loan, resumed, StringComparison.Ordinal);
         Assert.Contains("site_1: has borrowed nothing", output, StringComparison.Ordinal);
@@ -57,13 +58,14 @@ public sealed class SiteResultTests : Tool
     [Fact]
     public async Task A_model_that_is_revoked_after_the_last_batch_leaves_the_file()
     {
+        Write("press.csv", Csv((2, 1056)));
         await RunJobAsync(Job(WithTest, "evaluation: test"));
         var helped = await AccuracyAsync(0, "test.csv");
         var source = Events().First(static one => one.Accepted == true).Source;
 
         var output = await RunJobAsync(Job(WithTest, "evaluation: test", $"revoked: ['{source}'],"), "--resume");
 
-        Assert.Contains("it no longer uses the help for bearing", output, StringComparison.Ordinal);
+        Assert.Contains("site_0: its model lacks bearing", output, StringComparison.Ordinal);
         Assert.True(await AccuracyAsync(0, "test.csv") < helped);
     }
 
@@ -86,6 +88,20 @@ public sealed class SiteResultTests : Tool
         Assert.Equal("bearing", Summary(0).GetProperty("lacks")[0].GetString());
         Assert.Null(NotTestedAt(0));
         Assert.InRange(await AccuracyAsync(0, "test.csv"), 0.6, 0.67);
+    }
+
+    [Theory]
+    [InlineData(", holdOut: 20%", "learned")]
+    [InlineData("", "computed")]
+    public async Task A_site_keeps_its_learned_last_layer_if_held_out_rows_show_that_it_is_clearly_better(string holdOut, string kept)
+    {
+        Write("press.csv", Unequal());
+        Write("lathe.csv", Unequal());
+
+        var output = await RunJobAsync(Job($"[{{ {Machines}{holdOut} }}]", classes: "classes: [ok, leak]"));
+
+        Assert.Equal(kept, Summary(0).GetProperty("lastLayer").GetString());
+        Assert.Equal(kept == "learned", output.Contains("site_0: keeps its learned last layer", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -192,6 +208,15 @@ public sealed class SiteResultTests : Tool
         Assert.True(exit == ExitCode.Ok, output + error);
         return output.ReplaceLineEndings("\n");
     }
+
+    // One class is narrow, and the other begins just beside it and reaches far. The middle between their means is a poor border.
+    private string Unequal() =>
+        "heat,pressure,state\n"
+        + string.Concat(
+            from row in Enumerable.Range(0, 6000)
+            let heat = row % 2 == 0 ? _random.NextDouble() : 1.5 + (20 * Math.Pow(_random.NextDouble(), 2))
+            select FormattableString.Invariant($"{heat},{_random.NextDouble()},{s_classes[row % 2]}\n")
+        );
 
     private string Csv(params (int Classes, int Rows)[] parts) =>
         "heat,pressure,state\n"

@@ -21,7 +21,7 @@ public class AheadSpecialistTests
             stored.Add([1000], 2);
         }
 
-        Assert.Equal(limit, AheadSpecialist.Of(StageOf(2, weight), stored)?.Limit);
+        Assert.Equal(limit, AheadSpecialist.Of(StageOf(2, weight), stored)?.First.Limit);
     }
 
     [Fact]
@@ -30,9 +30,26 @@ public class AheadSpecialistTests
         float[] samples = [1, 3, 20];
         float[] logits = [5, 1, 2, 5, 1, 2, 5, 1, 2];
 
-        AheadSpecialist.Apply([new(StageOf(1, 1), 2), new(StageOf(2, 2), 10)], samples, logits, classes: 3);
+        AheadSpecialist.Apply([Limited(1, 1, limit: 2), Limited(2, 2, limit: 10)], samples, logits, classes: 3);
 
         Assert.Equal([5f, 1, 2, 5, 6, 2, 5, 23, 35], logits);
+    }
+
+    [Fact]
+    public void A_second_score_names_its_class_unless_a_first_score_names_another()
+    {
+        float[] logits = [5, 1, 2, 5, 1, 2];
+        var withSecond = Limited(2, -1, limit: 0) with { Second = new(StageOf(2, 100).Network, 0) };
+
+        AheadSpecialist.Apply([Limited(1, 1, limit: 2), withSecond], new float[] { 1, 3 }, logits, classes: 3);
+
+        Assert.Equal([5f, 1, 105, 5, 306, 305], logits);
+    }
+
+    private static AheadSpecialist Limited(int label, float weight, float limit)
+    {
+        var stage = StageOf(label, weight);
+        return new(stage, new(stage.Network, limit), null);
     }
 
     private static Stage StageOf(int label, float weight)

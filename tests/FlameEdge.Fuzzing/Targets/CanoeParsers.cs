@@ -65,6 +65,16 @@ internal static class CanoeParsers
             {
                 Share = 8,
             },
+            new(
+                "packet that a site borrows ahead",
+                "Collaborative.Boosting Collaborative.AheadHelp",
+                () => Unsealed(sites.Value.Answers),
+                input => sites.Value.BorrowAhead(PacketSamples.Sealed(input)),
+                typeof(PayloadException)
+            )
+            {
+                Share = 8,
+            },
             Of("record of a site", "Record", RecordMessage.Write(record), input => RecordMessage.Read(input, Site, 1)),
             Of("request for knowledge", "Request", RequestMessage.Write(request), input => RequestMessage.Read(input, Site)),
             Of("ranking of helpers", "Ranking", RankingMessage.Write(1, [new(Site, [1, 2], 0.5)]), input => RankingMessage.Read(input)),

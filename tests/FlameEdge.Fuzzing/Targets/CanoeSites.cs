@@ -23,7 +23,7 @@ internal sealed class CanoeSites
         Learn(helper, Corners.WarmUp, HelperBatches);
         target.IsAsking = true;
         var request = Learn(target, Corners.WarmUp, 1).Requests[0];
-        Answers = [helper.Help(request)!, helper.Help(request with { WantsModel = true })!];
+        Answers = [.. new[] { request, request with { WantsModel = true }, request with { TakesOffsets = true } }.Select(helper.Help)!];
         Asking = SnapshotOf(target);
     }
 
@@ -52,6 +52,14 @@ internal sealed class CanoeSites
         site.Deliver(packet, "helper");
         Learn(site, Corners.WarmUp + 1, steps);
         return site;
+    }
+
+    /// <summary>The site borrows the packet ahead, and answers with it.</summary>
+    public void BorrowAhead(byte[] packet)
+    {
+        var site = Restore(Asking);
+        site.Ahead.Take(packet, "helper", site.Setup.LabelIds);
+        site.Predict(_rows.Features[..(2 * Batch)]);
     }
 
     public static Site New(string name) =>

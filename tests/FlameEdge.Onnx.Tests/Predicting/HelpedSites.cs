@@ -68,6 +68,15 @@ internal sealed class HelpedSites(params int[] shape) : IDisposable
         return Enumerable.Range(0, batches).Select(_ => site.Learn(Rows(labels, noise: 0.2), labels)).ToList()[^1];
     }
 
+    /// <summary>Learns a batch with these labels, and gives the site what the helper answers to its requests.</summary>
+    public void LearnWithHelp(Site site, Site helper, int[] labels)
+    {
+        foreach (var request in site.Learn(Rows(labels, noise: 0.2), labels).Requests)
+        {
+            site.Deliver(helper.Help(request), "helper");
+        }
+    }
+
     /// <summary>The recall of each class on new rows.</summary>
     public double[] Recalls(Site site) =>
         [
@@ -93,11 +102,11 @@ internal sealed class HelpedSites(params int[] shape) : IDisposable
     }
 
     /// <summary>Compares the file with the site on clear rows, and on rows so noisy that the site's parts disagree.</summary>
-    public void AssertAnswersAlike(Site site, byte[] file)
+    public void AssertAnswersAlike(Site site, byte[] file, params IEngine[] engines)
     {
         int[] labels = [.. Enumerable.Range(0, 100).Select(row => row % Classes)];
         float[] rows = [.. Rows(labels, noise: 0.2), .. Rows(labels, noise: 1.5)];
-        using var predictor = Predictor.Open(file, "site");
+        using var predictor = Predictor.Open(PredictorFile.Parse(file, "site"), "site", engines);
 
         var found = predictor.Predict(new(2 * labels.Length, rows, []), out var probabilities);
 

@@ -67,11 +67,13 @@ public sealed class SitePredictorTests
         var site = sites.Open("target", Model);
         sites.Learn(helper, classes: 4, batches: 60);
         sites.Learn(site, classes: 2, batches: 20);
+        site.Finish();
         var request = Assert.Single(site.RequestsAhead(maxClasses: 64));
 
         site.Ahead.Take(helper.Help(request), "helper", site.Setup.LabelIds);
 
         Assert.All(sites.Recalls(site), static recall => Assert.InRange(recall, 0.8, 1));
+        Assert.Contains(site.Ahead.Specialists, static one => one.Second is not null);
         AssertAnswersAlike(sites, site);
     }
 
@@ -85,10 +87,41 @@ public sealed class SitePredictorTests
         sites.Learn(site, classes: 4, batches: 2);
         var before = sites.Recalls(site);
 
-        site.Finish(batchRows: 16);
+        site.MakeFinalSteps(batchRows: 16);
+        site.Finish();
 
         Assert.InRange(before.Min(), 0, 0.5);
         Assert.InRange(sites.Recalls(site).Min(), 0.9, 1);
+        AssertAnswersAlike(sites, site);
+    }
+
+    [Theory]
+    [InlineData("softmax", true)]
+    [InlineData("mlp", true)]
+    [InlineData("mlp", false)]
+    [InlineData("lenet", true)]
+    [InlineData("cnn", true)]
+    [InlineData("cnn", false)]
+    public void A_finished_site_gives_its_last_layer(string kind, bool isComputed)
+    {
+        int[] shape = kind == "lenet" ? [1, 12, 12] : [1, 32];
+        using var sites = new HelpedSites(shape) { Settings = kind == "cnn" ? s_patches : new() };
+        var site = sites.Open("target", () => kind switch
+            {
+                "softmax" => DenseNetwork.Drawn(1, [32, 4]),
+                "mlp" => DenseNetwork.Drawn(1, [32, 24, 12, 4]),
+                "lenet" => TrainerModel.Of(Open(TestModels.LeNet, shape), DeclaredModel.Of(TestModels.LeNet, shape, 4), 0.02f),
+                _ => sites.Own(new OnnxEngine(), new() { Kind = kind }),
+            });
+        sites.Learn(site, classes: 3, batches: 6);
+
+        site.Finish();
+        if (!isComputed)
+        {
+            site.KeepLearnedLayer();
+        }
+
+        Assert.InRange(sites.Recalls(site)[..3].Min(), isComputed ? 0.9 : 0, 1);
         AssertAnswersAlike(sites, site);
     }
 

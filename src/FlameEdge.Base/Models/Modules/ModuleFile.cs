@@ -35,6 +35,9 @@ internal sealed record ModuleFile(
     /// <summary>The key of the job's data description, as JSON. ONNX files have the same one.</summary>
     public const string DataKey = "flameedge.data";
 
+    /// <summary>The runs of the module, in the file of a Canoe site; otherwise empty.</summary>
+    public IReadOnlyList<ModulePart> Parts { get; init; } = [];
+
     /// <summary>True if the bytes begin as a safetensors file does. An ONNX file never does.</summary>
     public static bool IsSafetensors(ReadOnlySpan<byte> content) =>
         content.Length > TensorHeader.PrefixBytes
@@ -58,6 +61,9 @@ internal sealed record ModuleFile(
                     Size(metadata[OutputsKey]),
                     metadata
                 )
+                {
+                    Parts = ModulePart.AllOf(metadata),
+                }
                 : throw new ModelMismatchException(
                     $"{name} holds only weights: load it into your network, or use the {OwnModel.ResultFile} of a job with kind: torch"
                 );
@@ -99,20 +105,45 @@ internal sealed record ModuleFile(
                 + "and give that engine to FlameEdgeModel.Open, to the client's Engines, to AddEngine or to AgentHost"
         );
 
+    /// <summary>The stored bytes of a tensor.</summary>
+    /// <exception cref="ModelMismatchException">The file has no such tensor.</exception>
+    public byte[] BytesOf(string tensor)
+    {
+        using var file = new TensorFile(new MemoryStream(Content, writable: false));
+        var entry = file.Header.Entries.FirstOrDefault(one => one.Name == tensor)
+            ?? throw new ModelMismatchException($"{Name} is damaged (it has no tensor {tensor}); fetch it again");
+        var bytes = new byte[entry.Bytes];
+        file.ReadBytes(entry.Offset, bytes);
+        return bytes;
+    }
+
     /// <summary>Gives the file's values to a new module.</summary>
+    /// <param name="weights">The module.</param>
+    /// <param name="part">The part whose own tensors replace the plain ones; null for none.</param>
     /// <exception cref="ModelMismatchException">The module and the file have different tensors.</exception>
-    public void LoadInto(IWeights weights)
+    public void LoadInto(IWeights weights, ModulePart? part)
     {
         using var file = new TensorFile(new MemoryStream(Content, writable: false));
         var owner = $"the module '{Module}'";
-        WeightFiles.RequireFit(file.Header, weights.Tensors, owner);
-        OmittedTensors.Require(file.Header, weights, owner);
-        var known = file.Header.Entries.Select(static entry => entry.Name).Concat(OmittedTensors.Of(file.Header).Keys);
+        var own = part is null
+            ? []
+            : file.Header.Entries.Where(entry => entry.Name.StartsWith(part.TensorPrefix, StringComparison.Ordinal));
+        var header = file.Header with
+        {
+            Entries =
+            [
+                .. file.Header.Entries.Where(static entry => !ModulePart.IsOfSite(entry)),
+                .. own.Select(entry => entry with { Name = entry.Name[part!.TensorPrefix.Length..] }), // Only a part has own tensors.
+            ],
+        };
+        WeightFiles.RequireFit(header, weights.Tensors, owner);
+        OmittedTensors.Require(header, weights, owner);
+        var known = header.Entries.Select(static entry => entry.Name).Concat(OmittedTensors.Of(header).Keys);
         if (weights.Tensors.Select(static tensor => tensor.Name).Except(known, StringComparer.Ordinal).FirstOrDefault() is { } added)
         {
             throw new ModelMismatchException($"{owner} has the tensor {added}, but {Name} does not; use the module that the job has used");
         }
 
-        WeightFiles.Load(weights, file);
+        WeightFiles.Load(weights, file, header.Entries);
     }
 }

@@ -14,6 +14,9 @@ internal sealed class ModuleModel(ModuleTensors tensors, ParameterSet learned) :
 {
     public string Extension => Path.GetExtension(OwnModel.ResultFile);
 
+    /// <summary>Further tensors with their bytes, as the file of a Canoe site has them.</summary>
+    public IReadOnlyList<(TensorEntry Entry, byte[] Bytes)> Further { get; init; } = [];
+
     /// <summary>Says which tensors the file lacks; null if it has all.</summary>
     public string? Note =>
         tensors.Tensors.Where(static tensor => tensor.IsOmitted).ToList() is [var first, .. var others]
@@ -40,17 +43,19 @@ internal sealed class ModuleModel(ModuleTensors tensors, ParameterSet learned) :
         var places = learned.Layout.Entries.ToDictionary(static entry => entry.Name, StringComparer.Ordinal);
         var known = tensors.Tensors.Where(static tensor => !tensor.IsOmitted).ToList();
         var byName = known.ToDictionary(static tensor => tensor.Name, StringComparer.Ordinal);
-        var header = TensorHeader.Aligned(known.Select(static tensor => tensor.ToEntry()), MetadataWith(about));
+        var further = Further.ToDictionary(static one => one.Entry.Name, static one => one.Bytes, StringComparer.Ordinal);
+        var entries = known.Select(static tensor => tensor.ToEntry()).Concat(Further.Select(static one => one.Entry));
+        var header = TensorHeader.Aligned(entries, MetadataWith(about));
         target.Write(header.ToBytes());
-        foreach (var tensor in header.Entries.Select(entry => byName[entry.Name]))
+        foreach (var name in header.Entries.Select(static entry => entry.Name))
         {
-            if (tensor.Values is { } values)
+            if ((further.GetValueOrDefault(name) ?? byName[name].Values) is { } values)
             {
                 target.Write(values);
                 continue;
             }
 
-            var place = places[tensor.SameAs ?? tensor.Name];
+            var place = places[byName[name].SameAs ?? name];
             target.Write(MemoryMarshal.AsBytes(learned.Values.Slice(place.Offset, place.Length)));
         }
     }

@@ -12,6 +12,7 @@ internal sealed record TensorType(string Name, int Size, bool IsFloat)
 {
     public static readonly TensorType Float32 = new("F32", 4, IsFloat: true);
     public static readonly TensorType Int64 = new("I64", 8, IsFloat: false);
+    public static readonly TensorType Byte = new("U8", 1, IsFloat: false);
 
     /// <summary>The types that can be read.</summary>
     public static readonly IReadOnlyList<TensorType> All =
@@ -27,7 +28,7 @@ internal sealed record TensorType(string Name, int Size, bool IsFloat)
         new("U64", 8, IsFloat: false),
         new("U32", 4, IsFloat: false),
         new("U16", 2, IsFloat: false),
-        new("U8", 1, IsFloat: false),
+        Byte,
         new("BOOL", 1, IsFloat: false),
     ];
 

@@ -35,7 +35,7 @@ internal sealed class ModuleOutputs : IDisposable
         }
 
         var engine = engines.OfType<IModuleEngine>().FirstOrDefault(one => one.HasModule(file.Module)) ?? throw file.Lacking();
-        _module = engine.Open(file);
+        _module = file.Parts.Count > 0 ? new SiteModule(file, engine) : engine.Open(file, part: null);
     }
 
     /// <summary>Computes probabilities, measured values or errors. They are NaN for a row with a missing value.</summary>

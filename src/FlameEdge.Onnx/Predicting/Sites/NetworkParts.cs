@@ -38,6 +38,13 @@ internal static class NetworkParts
         return rows;
     }
 
+    /// <summary>Appends all layers of a network but the last, each with its ReLU.</summary>
+    public static Value ToLastHidden(this Value rows, ISiteModel network)
+    {
+        rows = rows.Through([.. network.Layers.SkipLast(1)], network.Parameters);
+        return network.Layers[^2].Convolution is null ? rows.Graph.Op("Relu", rows) : rows;
+    }
+
     /// <summary>Appends the means over squares of a picture.</summary>
     public static Value Through(this Value rows, InputAveraging averaging) =>
         averaging.Factor == 1

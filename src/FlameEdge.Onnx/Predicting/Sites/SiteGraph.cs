@@ -8,8 +8,11 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Predicting.Sites;
 
-/// <summary>Builds one network that answers as a Canoe site does: its main network, its specialists and its twin.</summary>
-/// <remarks>It uses only operators that are the same in the operator sets 17 to 26, because a user's file brings its own set.</remarks>
+/// <summary>Builds one network that answers as a Canoe site does: with its final model and the help that it has borrowed ahead.</summary>
+/// <remarks>
+/// A site that is not finished answers with its main network, its specialists and its twin. The graph uses only operators that are the
+/// same in the operator sets 17 to 26, because a user's file brings its own set.
+/// </remarks>
 internal sealed class SiteGraph
 {
     /// <summary>The name of the graph of a site that has more than its main network.</summary>
@@ -34,9 +37,19 @@ internal sealed class SiteGraph
     /// <summary>Returns a forward model from samples to the site's logits, or to its scaled value.</summary>
     /// <inheritdoc cref="SiteNetworks" path="/param"/>
     /// <exception cref="Diagnostics.ModelMismatchException">A network of the site has no ONNX form.</exception>
-    public static byte[] Of(ISite site, IReadOnlyList<int> sampleShape, Func<OnnxTrainer>? reopen)
+    public static byte[] Of(ISite site, IReadOnlyList<int> sampleShape, Func<OnnxTrainer>? reopen) =>
+        Of(site, sampleShape, reopen, runs: null);
+
+    /// <summary>Returns the graph of a site with a user's module. Its inputs are the flat samples, and the results of the runs.</summary>
+    /// <param name="site">The site.</param>
+    /// <param name="runs">Receives the runs of the module.</param>
+    public static byte[] AfterModule(Site site, List<ModuleRun> runs) => Of(site, [site.Setup.RowSize], reopen: null, runs);
+
+    private static byte[] Of(ISite site, IReadOnlyList<int> sampleShape, Func<OnnxTrainer>? reopen, List<ModuleRun>? runs)
     {
-        var isMixed = site.Specialists.Any() || site is Site { HelpedShare: < 1 } or Site { Ahead.Answering.Count: > 0 };
+        var isMixed =
+            site is Site { Ahead.Specialists.Count: > 0 }
+            || (site is not Site { Final: not null } && (site.Specialists.Any() || site is Site { HelpedShare: < 1 }));
         var model = new ModelProto
         {
             IrVersion = IrVersion,
@@ -47,7 +60,7 @@ internal sealed class SiteGraph
         var writer = new GraphWriter(model.Graph);
         writer.Fresh(Logits);
         var rows = writer.Input("samples", DataType.Float, ["N", .. sampleShape.Cast<object>()]).Flat();
-        using var networks = new SiteNetworks(model, writer, reopen);
+        using var networks = new SiteNetworks(model, writer, reopen) { Runs = runs };
         var graph = new SiteGraph(writer, networks);
         writer.Op("Identity", site is RegionSite values ? graph.ValuesOf(values.Ensemble, rows) : graph.LogitsOf((Site)site, rows));
         model.Graph.Node[^1].Output[0] = Logits;
@@ -59,29 +72,33 @@ internal sealed class SiteGraph
     private Value LogitsOf(Site site, Value samples)
     {
         var rows = site.Setup.Backbone is { } backbone ? _networks.Features(backbone, samples) : samples;
-        var logits = WithTwin(site, rows);
-        return site.Ahead.Answering.Count == 0 ? logits : WithAhead(site, rows, logits);
+        return WithAhead(site, rows, site.Final is { } final ? _networks.Outputs(final, rows) : WithTwin(site, rows));
     }
 
-    // The formula of AheadSpecialist. ReduceMax takes its axes in two ways, by operator set.
+    // The formula of AheadSpecialist.
     private Value WithAhead(Site site, Value rows, Value logits)
     {
         var model = site.Ensemble.Model;
-        var largest = _writer.Op(
-            "GatherElements",
-            [logits, _writer.Op("ArgMax", [logits], Attributes.Of("axis", 1))],
-            Attributes.Of("axis", 1)
-        );
-        foreach (var (stage, limit) in site.Ahead.Answering)
+        var inputs = site.Ahead.Specialists.ToDictionary(static one => one.Stage, one => _networks.Inputs(one.Stage, model, rows));
+        foreach (var group in AheadSpecialist.GroupsOf(site.Ahead.Specialists))
         {
-            var column = new float[model.ClassCount];
-            column[stage.Label] = 1;
-            var lead = _networks.Scores(stage, model, rows) - limit;
-            logits = (lead * _writer.Tensor([column.Length], column)).Above(0).Choose(largest + lead, logits);
+            var largest = Extreme("ArgMax", logits);
+            foreach (var (stage, (network, limit)) in group)
+            {
+                var column = new float[model.ClassCount];
+                column[stage.Label] = 1;
+                var scores = inputs[stage].Through(network);
+                var lead = (network.ClassCount > 1 ? Extreme("ArgMin", scores) : scores) - limit;
+                logits = (lead * _writer.Tensor([column.Length], column)).Above(0).Choose(largest + lead, logits);
+            }
         }
 
         return logits;
     }
+
+    // ReduceMax and ReduceMin take their axes in two ways, by operator set.
+    private Value Extreme(string place, Value values) =>
+        _writer.Op("GatherElements", [values, _writer.Op(place, [values], Attributes.Of("axis", 1))], Attributes.Of("axis", 1));
 
     private Value WithTwin(Site site, Value rows)
     {

@@ -13,6 +13,7 @@ const words = {
   BrokenChain: "it changes a part that this site does not have",
   NotFinite: "it contains values that are not numbers",
   TooLarge: "its values are far too large",
+  OtherLabels: "it looks like another class of this site, so labels may be swapped",
   FiresOnOthers: "it takes other classes for its own",
   DoesNotSeparate: "it does not recognise its class here",
   Harmful: "it made predictions worse",
