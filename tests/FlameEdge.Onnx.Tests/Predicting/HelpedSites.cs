@@ -113,7 +113,7 @@ internal sealed class HelpedSites(params int[] shape) : IDisposable
         foreach (var (row, logits) in site.Predict(rows).Chunk(Classes).Index())
         {
             var expected = new float[Classes];
-            Logits.Softmax(logits, expected);
+            Logits.Softmax([.. logits.Select(logit => logit - logits.Max())], expected);
             Assert.Equal(expected, probabilities.AsSpan(row * Classes, Classes).ToArray(), static (one, other) =>
                 Math.Abs(one - other) < 1e-4
             );
