@@ -14,8 +14,8 @@ internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, LimitedS
     private const double DoubtfulBelow = 1;
 
     // A guessed mean may lie on a known class. All leads are small there, and new rows cross a low limit by chance.
-    private const float LeastSecondLimit = 1.5f;
-    private const float LeastLimitInDoubt = 4;
+    private const float LeastSecondLimit = 0.5f;
+    private const float LeastLimitInDoubt = 3;
 
     // The inputs for all stored rows take at most 16 MB, unless that leaves a class too few rows for its limit.
     private const int MaxValues = 4 << 20;
