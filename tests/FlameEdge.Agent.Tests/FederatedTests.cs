@@ -9,7 +9,7 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public sealed class FederatedTests : IDisposable
 {
-    // A guard against growth: 31.5 MB were measured. The program's tables of types take 16, ONNX Runtime 8, and the heap 5.
+    // A guard against growth: 31.6 MB were measured. The program's tables of types take 17, ONNX Runtime 8.5, and the heap 4.5.
     // Tests of the published program bound the size of its files, and ./test long agent-figures measures all that is resident.
     private const long LargestPrivate = 32 << 20;
     private static readonly string[] s_trainers = [.. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })];
