@@ -2,6 +2,7 @@ using System.Globalization;
 using BenchmarkDotNet.Running;
 using FlameEdge.Benchmarks.Algorithms;
 using FlameEdge.Benchmarks.Canoe;
+using FlameEdge.Benchmarks.Canoe.Labels;
 using FlameEdge.Benchmarks.Canoe.Paper;
 using FlameEdge.Benchmarks.Canoe.Real;
 using FlameEdge.Benchmarks.Codecs;
@@ -28,6 +29,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   algorithms DATA FOLDER [FAMILY…]             accuracy by round of every optimizer, mode, rule, selector (algorithm-figures)
 //   canoe STREAMS DATA [DATASET…]                stored streams against their bands (canoe-bands)
 //   canoe-difficulty NOISE…                      what the isolated learner converges to on generated sensors (docs/canoe.md)
+//   canoe-labels TOOL DATA PAIRS [WAY…]          the model that a site leaves with few labels, beside its rivals (canoe-labels)
 //   canoe-live FILE                              sites whose labels come late, alone and with neighbours (live-learning)
 //   canoe-machines                               whether a neighbour's model recognises a fault that is new here (live-learning)
 //   canoe-mixed STREAMS DATA DATASET             helper and target on different engines (canoe-mixed)
@@ -92,6 +94,8 @@ static async Task<int?> LearningAsync(string[] args)
         case ["canoe-paper", var folder, var first, var count, .. var models]:
             await PaperTable.RunAsync(folder, [.. Enumerable.Range(Number([first], 0, 0), Number([count], 0, 0))], models, Console.Out);
             return 0;
+        case ["canoe-labels", var tool, var data, var pairs, .. var ways]:
+            return await LabelFigures.RunAsync(tool, data, pairs, ways, Console.Out, Console.Error);
         case ["uneven", var data, var repeats, .. var names]:
             await UnevenFleet.RunAsync(data, Number([repeats], 0, 1), Console.Out, names);
             return 0;
