@@ -151,15 +151,14 @@ canoe_paper() {
   write_report canoe-paper arguments="$*"
 }
 
-# ./test long canoe-ahead [LABELS]
-# Runs three jobs on each hard case of canoe-paper, with the seeds 301 to 303. The target has LABELS rows of its fault, by default none.
-# Prints a table of docs/reports/canoe.md. Needs a python3 with torch, onnx, onnxruntime and keras. PYTHON names another one.
-canoe_ahead() {
-  require "${PYTHON:-python3}"
-  build src/FlameEdge.Cli
-  "${PYTHON:-python3}" -B tests/tools/canoe_stretches.py "$shared/data" "$work/streams" {301..303} || exit 1
-  rm -r "$work"/streams/*-shuffled-*
-  "${PYTHON:-python3}" tests/tools/canoe_ahead.py "$root/${tool_dll%.dll}" "${1:-0}" "$work"/streams/*
+# ./test long canoe-labels [WAY…]
+# Runs jobs on ten pairs of real sites, and prints the first tables of docs/reports/canoe.md. TOOL names another built flame-edge.
+# A WAY is discriminants, alone, canoe, swapped or federated. The first four are the default, and take three processor minutes.
+# To choose a rule or a constant, set PAIRS=development: the pairs of the report must stay unseen.
+canoe_labels() {
+  build tests/FlameEdge.Benchmarks >&2
+  build src/FlameEdge.Cli >&2
+  run_benchmark canoe-labels "${TOOL:-$root/${tool_dll%.dll}}" "$shared/data" "${PAIRS:-report}" "$@"
 }
 
 # ./test long canoe-regression [DATASET]

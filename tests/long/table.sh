@@ -59,9 +59,9 @@ windows             windows    weekly       The packed tool and the agent for Wi
 agent-figures       fleet      measurement  Size, start time and memory of the native agent
 algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
 attack-figures      learning   measurement  Hostile trainers against every robust rule
-canoe-ahead         learning   measurement  The model that a site leaves with few or no labels of a fault: alone, with Canoe, federated
 canoe-bands         learning   measurement  Canoe on the stored streams, compared with the bands of the reference
 canoe-figures       learning   measurement  Canoe and other methods on fresh streams of each dataset
+canoe-labels        learning   measurement  The model that a site leaves with 0, 1, 5 and many labels of a fault, beside its rivals
 canoe-machines      learning   measurement  How well a live site names a fault that only a neighbour knows, on real recordings
 canoe-mixed         learning   measurement  Canoe with helper and target on different engines
 canoe-paper         learning   measurement  The gain and the bytes of Canoe with built-in models and own networks, beside FedAvg

@@ -2,7 +2,7 @@ using static System.FormattableString;
 
 namespace FlameEdge.Benchmarks.Canoe.Labels;
 
-/// <summary>The model that a site leaves with 0, 1, 5 and many labels of a fault, beside its rivals. docs/reports/canoe.md explains it.</summary>
+/// <summary>The model that a site leaves with few labels of a fault, beside its rivals. See docs/reports/canoe.md.</summary>
 internal sealed class LabelFigures(string program, FaultCase[] cases, TextWriter output, TextWriter progress)
 {
     // A run that finds at most so many per cent of the fault has found nothing.
@@ -16,7 +16,7 @@ internal sealed class LabelFigures(string program, FaultCase[] cases, TextWriter
     /// <param name="program">A built flame-edge, of any release.</param>
     /// <param name="data">The folder of the reference data.</param>
     /// <param name="pairs"><c>report</c> or <c>development</c>.</param>
-    /// <param name="ways">The ways to run. None means all.</param>
+    /// <param name="ways">The ways to run. None means all but the federated run, which takes longer than the others together.</param>
     /// <param name="output">Gets the tables.</param>
     /// <param name="progress">Gets a line for each run.</param>
     public static async Task<int> RunAsync(string program, string data, string pairs, string[] ways, TextWriter output, TextWriter progress)
@@ -35,7 +35,11 @@ internal sealed class LabelFigures(string program, FaultCase[] cases, TextWriter
             .. (pairs == "report" ? real.Report() : real.Development()).Select(static one => new FaultCase(one.Pair, one.Seed)),
         ];
         var figures = new LabelFigures(Path.GetFullPath(program), cases, output, progress);
-        foreach (var way in s_ways.Where(way => ways is [] || ways.Contains(way) || (way == "alone" && ways.Contains("swapped"))))
+        foreach (
+            var way in s_ways.Where(way =>
+                (ways is [] && way != "federated") || ways.Contains(way) || (way == "alone" && ways.Contains("swapped"))
+            )
+        )
         {
             await figures.PlayAsync(way);
         }
