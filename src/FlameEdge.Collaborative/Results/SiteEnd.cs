@@ -1,5 +1,6 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Ending;
+using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models.Description;
 using FlameEdge.Tasklets;
@@ -102,6 +103,8 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
 
     private string WhyLacking() =>
         !CanoeTerms.BorrowsAhead(context.Job.Canoe) ? "the job has switched borrowing ahead off"
+        : site is Site { Ensemble.Model: not OwnNetwork and { Layers.Count: 1 } }
+            ? "no site can lend a part of a network without a hidden layer. Use a network that has one"
         : site is Site { Ahead.HasRoom: false } ? $"it already runs {Intake.MaxPatches} patches, which is the limit"
         : FormattableString.Invariant(
             $"no site has lent usable help. A helper needs {CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount} rows of a class"

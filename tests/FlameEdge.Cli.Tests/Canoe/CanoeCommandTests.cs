@@ -200,6 +200,17 @@ public sealed class CanoeCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_model_without_a_hidden_layer_is_named_as_the_reason_for_missing_help()
+    {
+        var first = await LearnAllStatesAsync("model.kind=softmax");
+
+        var run = await _runs.RunAsync([.. _runs.PressAndLathe(), "--label", "state", "--model", first]);
+
+        Assert.Matches("its model lacks worn: .* without a hidden layer", run.Output + run.Error);
+        Assert.DoesNotContain("A helper needs", run.Output + run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_site_borrows_dozens_of_classes_that_are_sorted_in_their_file()
     {
         string Table(string name, int classes) =>
@@ -273,10 +284,12 @@ public sealed class CanoeCommandTests : IDisposable
         Assert.True(predicted.Code == ExitCode.Ok, predicted.Error);
     }
 
-    private async Task<string> LearnAllStatesAsync()
+    private Task<string> LearnAllStatesAsync() => LearnAllStatesAsync("model.kind=mlp", "model.hidden=[16,8]");
+
+    private async Task<string> LearnAllStatesAsync(params string[] model)
     {
         var all = _runs.Machine("all.csv", ("ok", 40), ("leak", 40), ("worn", 40));
-        string[] settings = ["--set", "model.kind=mlp", "--set", "model.hidden=[16,8]", "--set", "rounds.count=1"];
+        string[] settings = [.. model.SelectMany(static one => new[] { "--set", one }), "--set", "rounds.count=1"];
         await Outcome.OfAsync(["run", all, "--label", "state", .. settings, "--out", _runs.Files["first"]]);
         return _runs.Files["first/model.onnx"];
     }
