@@ -24,18 +24,19 @@ internal sealed class OffsetExtractor(ExampleStore examples, ulong[] labelIds, I
             .Take(MeanOffset.MaxClasses),
     ];
 
-    /// <summary>Adds the offsets to a specialist, unless its units are too many or their offsets too large.</summary>
+    /// <summary>Adds the offsets to a specialist, unless its class has few rows, its units are many or their offsets too large.</summary>
     /// <param name="stage">The specialist, as the target will run it.</param>
     /// <param name="knowledge">The same specialist in the packet.</param>
     public ClassKnowledge AddTo(Stage stage, ClassKnowledge knowledge)
     {
         var units = new SpecialistUnits(stage.Network);
-        if (_others.Length == 0 || units.Width > SpecialistUnits.MaxWidth)
+        var borrowed = Array.IndexOf(labelIds, knowledge.LabelId);
+        if (_others.Length == 0 || examples.Rows(borrowed).Count < LeastRows || units.Width > SpecialistUnits.MaxWidth)
         {
             return knowledge;
         }
 
-        var own = MeanOf(Array.IndexOf(labelIds, knowledge.LabelId));
+        var own = MeanOf(borrowed);
         MeanOffset[] offsets = [.. _others.Select(OffsetFrom).OfType<MeanOffset>()];
         return offsets.Length == _others.Length ? knowledge with { Offsets = offsets } : knowledge;
 

@@ -86,6 +86,24 @@ public class SecondScoreTests
         }
     }
 
+    [Theory]
+    [InlineData(11, 0)]
+    [InlineData(12, Fault)]
+    public void A_helper_sends_no_mean_of_fewer_than_12_distinct_rows(int rowsOfFault, int offsets)
+    {
+        var helper = Learned(classes: Fault);
+        int[] labels = [0, 1, 2, .. Enumerable.Repeat(Fault, rowsOfFault)];
+        var rows = Rows(labels, shift: 0);
+        for (var pass = 0; pass < 40; pass++)
+        {
+            helper.Learn(rows, labels);
+        }
+
+        var packet = PacketReader.Read(helper.Help(Learned(Fault).RequestsAhead(64).Single()));
+
+        Assert.Equal(offsets, Assert.Single(packet.Knowledge!.Classes).Offsets.Count); // It has asked for a class.
+    }
+
     // The offsets are the last 1 + 3 · 8 + 3 · 10 bytes before the checksum.
     [Theory]
     [InlineData(0, new byte[] { 0 }, "0 classes with offsets")]
