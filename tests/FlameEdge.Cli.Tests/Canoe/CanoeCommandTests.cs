@@ -69,7 +69,7 @@ public sealed class CanoeCommandTests : IDisposable
 
         Assert.Contains("worn from site_0", _runs.LoansOf(1));
         Assert.Equal("worn", await _runs.UsualAnswerAsync(1, "worn"));
-        Assert.Contains("No site can lend leak", run.Output, StringComparison.Ordinal);
+        Assert.Contains("Help for leak will be weak or missing", run.Output, StringComparison.Ordinal);
         Assert.Contains("press cannot recognize leak", run.Output, StringComparison.Ordinal);
     }
 

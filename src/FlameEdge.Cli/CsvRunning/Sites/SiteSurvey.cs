@@ -111,8 +111,8 @@ internal sealed class SiteSurvey
 
         if (Wanted.Where(name => MostOf(name) < least).ToList() is [_, ..] rare)
         {
-            yield return $"No site can lend {Some(rare)}: a helper needs {(isGiven ? least : FewestOfHelper)} rows of a class, "
-                + "besides those that it holds out. Label more rows at one site";
+            yield return $"Help for {Some(rare)} will be weak or missing: a helper needs {(isGiven ? least : FewestOfHelper)} rows "
+                + "of a class, besides those that it holds out. Label more rows at one site";
         }
     }
 
