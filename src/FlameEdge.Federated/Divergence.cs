@@ -17,6 +17,9 @@ internal static class Divergence
     /// <summary>The words in a codec's error message about an update that overflowed.</summary>
     public const string NotFinite = "values that are not finite";
 
+    private const string SolvedWithoutLoss =
+        "the network's features of a scored row are not finite; give the rows the scale that the network was trained with";
+
     // Standardized values are seldom beyond 10.
     private const float LargestScaled = 100;
 
@@ -32,7 +35,8 @@ internal static class Divergence
 
     /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
     public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
-        context.Job.Model is not { HasOwnLoop: true } ? OfEngine(context, last, rows)
+        context.Job.Model is { IsSolved: true } ? (HasNoFiniteLoss(last) ? SolvedWithoutLoss : null)
+        : context.Job.Model is not { HasOwnLoop: true } ? OfEngine(context, last, rows)
         : HasNoFiniteLoss(last) && last.NonFiniteRows > 0
             ? $"the model of round {last.Round} has no finite loss; check the loop's function that evaluates, or lower its learning rate"
         : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)

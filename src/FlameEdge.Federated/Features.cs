@@ -12,6 +12,7 @@ using FlameEdge.Federated.Replicas;
 using FlameEdge.Federated.Sampling;
 using FlameEdge.Federated.SecureAggregation;
 using FlameEdge.Federated.Selection;
+using FlameEdge.Federated.Solving;
 using FlameEdge.Federated.Training;
 using FlameEdge.Federated.Trees;
 using FlameEdge.Models;
@@ -37,7 +38,8 @@ internal static class Features
         model.IsOnlyWeights ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
 
     /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
-    public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
+    public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) =>
+        (IOwnUpdates?)TreeUpdates.For(job, trainer) ?? SolvedUpdates.For(trainer);
 
     /// <summary>How a trainer chooses its aggregator.</summary>
     public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) =>
@@ -54,7 +56,7 @@ internal static class Features
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var ownMethod = (TrainerPart?)TreePart.For(local) ?? LoopPart.For(local, channel);
+        var ownMethod = TreePart.For(local) ?? (TrainerPart?)SumPart.For(local) ?? LoopPart.For(local, channel);
         yield return await DeviceScores.ForAsync(local, channel, cancellationToken);
         yield return PersonalPart.For(local);
         yield return ownMethod is null ? local.Step : null;

@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.OnlyScoring;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Topology;
 using Microsoft.ML.OnnxRuntime;
@@ -44,7 +45,9 @@ public sealed class OnnxEngine : IEngine, IModelInputs
 
         try
         {
-            return new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
+            return model.IsSolved && training.Predicts == PredictionKind.Input
+                ? new PatchTrainer(model, sampleShape, training)
+                : new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
         }
         catch (ModelMismatchException refusal) when (ModelMetadata.DescriptionOf(model) is { IsPredictor: true })
         {

@@ -9,6 +9,7 @@ using FlameEdge.Onnx.Frozen;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
@@ -21,7 +22,7 @@ namespace FlameEdge.Onnx;
 /// Parameters lie in one contiguous buffer that the runtime reads and writes in place; training allocates nothing that grows with
 /// the model. The same seed, parameters, data and thread count give the same bits on the same machine.
 /// </remarks>
-public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection
+public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection, ISummingTrainer
 {
     private const string LabelsName = "labels";
 
@@ -31,6 +32,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     private readonly TrainingSpec _training;
     private readonly StateBuffers _state;
     private readonly FrozenFront? _front;
+    private readonly ClassSums? _sums;
     private readonly CallGuard _calls;
 
     // The sessions for the whole model, and for the head behind its frozen layers.
@@ -47,6 +49,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         _rule = StepRule.Of(training);
 
         _front = FrozenFront.Of(model, training.Threads);
+        _sums = model.IsSolved ? SumsOf(model, _front, classCount) : null;
         var trained = _front?.Head ?? model;
         var graph = GraphOf(trained);
         Layout = graph.ToLayout();
@@ -70,6 +73,9 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// declared model.
     /// </remarks>
     public IReadOnlyList<TapPoint> TapPoints => field ??= Evaluation.TapPoints.Of(_model);
+
+    /// <inheritdoc/>
+    ISumSolver? ISummingTrainer.Solver => _sums;
 
     /// <summary>The name of the logits in the exported model.</summary>
     internal string LogitsName => _model.Logits;
@@ -143,6 +149,14 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         }
 
         return rows.Count == 0 ? new TrainingResult(0, 0, 0) : local.Run(rows, seed, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    void ISummingTrainer.Sum(Dataset rows, Span<float> sums, CancellationToken cancellationToken)
+    {
+        using var call = _calls.Enter();
+        RequireFit(rows);
+        _sums!.Sum(_front!.Through(rows, cancellationToken), rows.Labels.Span, sums); // Only a solved model is asked, and it has both.
     }
 
     /// <inheritdoc/>
@@ -220,6 +234,19 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <summary>Frees the native memory after the running calls. Later calls throw <see cref="ObjectDisposedException"/>.</summary>
     /// <remarks>Any thread may call it, also more than once. It does not wait.</remarks>
     public void Dispose() => _calls.Close();
+
+    private static ClassSums SumsOf(ClassifierModel model, FrozenFront? front, int classCount)
+    {
+        if (front?.Head is { SampleShape: [var width], Graph.Graph.Node: [{ OpType: "Gemm" }] })
+        {
+            return new(classCount, width);
+        }
+
+        front?.Dispose();
+        throw new ModelMismatchException(
+            $"{model.Graph.Name} has no frozen layers that give each row its features on their own; write lastLayer: {LastLayers.Scaled}"
+        );
+    }
 
     private void Free()
     {

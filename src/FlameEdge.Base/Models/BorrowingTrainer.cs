@@ -15,7 +15,8 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     : ITrainer,
         IGradientSource,
         IGradientCorrection,
-        IModelExporter
+        IModelExporter,
+        ISummingTrainer
 {
     private ParameterSet? _values;
     private ITrainer? _own;
@@ -28,6 +29,8 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     public string Extension { get; } = ((IModelExporter)sample).Extension;
 
     public IReadOnlyList<TapPoint> TapPoints => ((IGradientSource)Own).TapPoints;
+
+    public ISumSolver? Solver { get; } = (sample as ISummingTrainer)?.Solver;
 
     private Span<float> Parameters => (_values ??= spare.Take(Layout)).Values;
 
@@ -62,6 +65,17 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
 
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
         Use(model => model.Train(data, seed, cancellationToken));
+
+    public void Sum(Dataset rows, Span<float> sums, CancellationToken cancellationToken)
+    {
+        var found = new float[sums.Length];
+        Use(model =>
+            {
+                ((ISummingTrainer)model).Sum(rows, found, cancellationToken);
+                return found;
+            })
+            .CopyTo(sums);
+    }
 
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken) =>
         Use(model => model.Evaluate(data, cancellationToken));

@@ -1,5 +1,4 @@
 using FlameEdge.Models.Description;
-using FlameEdge.Rounds;
 
 namespace FlameEdge.Models;
 
@@ -10,10 +9,8 @@ internal sealed class ReconstructionCounter
     private readonly Dataset _data;
     private readonly float[] _row;
     private readonly float[] _mean;
-    private readonly MomentsCounter _errors = new();
+    private readonly ErrorCounter _errors = new();
     private readonly MomentsCounter _fromMean = new();
-    private readonly Dictionary<int, long> _steps = [];
-    private bool _isFinite = true;
 
     public ReconstructionCounter(Dataset data)
     {
@@ -36,22 +33,15 @@ internal sealed class ReconstructionCounter
     public void Add(ReadOnlySpan<float> outputs, int row)
     {
         _data.CopyRow(row, _row);
-        var error = ErrorOf(outputs);
-        _isFinite &= double.IsFinite(error);
-        if (_isFinite)
+        _errors.Add(ErrorOf(outputs));
+        if (_errors.IsFinite)
         {
-            _errors.Add(error);
             _fromMean.Add(ErrorOf(_mean));
-            var step = ErrorSpread.StepOf(error);
-            _steps[step] = _steps.GetValueOrDefault(step) + 1;
         }
     }
 
     /// <summary>The sums of at least one row; none if the model gave a value that is not finite.</summary>
-    public IReadOnlyList<NumberSums> ToSums() =>
-        _isFinite
-            ? [new(_errors.ToMoments(), _fromMean.ToMoments(), null, _fromMean.ToMoments(), null) { Spread = ErrorSpread.Of(_steps) }]
-            : [];
+    public IReadOnlyList<NumberSums> ToSums() => _errors.ToSums(_fromMean);
 
     private double ErrorOf(ReadOnlySpan<float> outputs)
     {

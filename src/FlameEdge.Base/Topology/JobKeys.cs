@@ -186,6 +186,7 @@ public static class JobKeys
         "trainLast",
         "trainingMode",
         "newLastLayer",
+        "lastLayer",
         "input",
         "classes",
     ];

@@ -175,6 +175,16 @@ public sealed record ModelSpec
     /// <remarks>For kind <c>torch</c>: the tensors that depend on the number of classes are not taken from <see cref="Path"/>.</remarks>
     public bool? NewLastLayer { get; init; }
 
+    /// <summary>For kind <c>onnx</c>: a new last layer that is <c>solved</c> from sums, or has <c>scaled</c> inputs.</summary>
+    /// <remarks>A scaled one takes gradient steps. With <c>predict: input</c>, <c>solved</c> learns good parts from patches.</remarks>
+    public string? LastLayer { get; init; }
+
+    /// <summary>True if the model is solved from sums, in place of gradient steps.</summary>
+    internal bool IsSolved => LastLayer == LastLayers.Solved;
+
+    /// <summary>True if the last layer of the file in <see cref="Path"/> is not used.</summary>
+    internal bool RenewsLastLayer => NewLastLayer == true || LastLayer is not null;
+
     /// <summary>True in a job with <c>rounds.count: 0</c>, which scores its file and learns nothing.</summary>
     internal bool IsOnlyScored { get; init; }
 
@@ -209,7 +219,7 @@ public sealed record ModelSpec
     internal bool NeedsTimeToSave => HasOwnLoop;
 
     /// <summary>True if all first values come from the file in <see cref="Path"/>, so that their score means something.</summary>
-    internal bool StartsFromFile => HasOwnLoop || (Path is not null && NewLastLayer is not true);
+    internal bool StartsFromFile => HasOwnLoop || (Path is not null && !RenewsLastLayer);
 
     /// <summary>True if only a program that adds the <see cref="Module"/> can compute the model.</summary>
     internal bool NeedsModule => Kind == "torch";

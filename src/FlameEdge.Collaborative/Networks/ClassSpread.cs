@@ -63,20 +63,13 @@ internal sealed class ClassSpread
     public Cholesky CovarianceOf(Range features, Func<int, double> ridgeOf)
     {
         var (start, size) = features.GetOffsetAndLength(_width);
-        var sums = new double[size * (size + 1) / 2];
+        var sums = new double[ProductSums.LengthOf(size)];
         foreach (var (values, rows) in Deviations(features))
         {
-            var at = 0;
-            for (var i = 0; i < size; i++)
-            {
-                for (var j = 0; j <= i; j++)
-                {
-                    sums[at++] += PortableSums.Dot<double>(values.AsSpan(i * rows, rows), values.AsSpan(j * rows, rows));
-                }
-            }
+            ProductSums.Add<double>(values, rows, sums);
         }
 
-        return new(size, (i, j) => (sums[(i * (i + 1) / 2) + j] / _weight) + (i == j ? ridgeOf(start + i) : 0));
+        return new(size, (i, j) => (sums[ProductSums.PlaceOf(i, j)] / _weight) + (i == j ? ridgeOf(start + i) : 0));
     }
 
     private double WeightOf(int label) => 1.0 / Math.Max(EqualFrom, CountOf(label));

@@ -49,5 +49,5 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     public DataDescription ByFile(DataDescription present, IReadOnlyList<DataReport> reports) =>
         _file.Value is not { } file ? present
         : job.Rounds.Count == 0 ? new FileMatch(file, present, reports).DescribeScored()
-        : new FileMatch(file, present, reports).Describe(job.Model?.NewLastLayer == true);
+        : new FileMatch(file, present, reports).Describe(job.Model is { RenewsLastLayer: true });
 }

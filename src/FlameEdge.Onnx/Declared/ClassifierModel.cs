@@ -22,6 +22,9 @@ internal sealed record ClassifierModel(
     /// <summary>A note for users about how the model is trained; null if nothing is special.</summary>
     public string? Notice { get; init; }
 
+    /// <summary>True if its new last layer is solved from sums. That layer is then all that it learns.</summary>
+    public bool IsSolved { get; init; }
+
     /// <summary>Not null if the model takes whole numbers.</summary>
     public WholeNumbers? Codes { get; init; }
 }

@@ -25,11 +25,16 @@ internal static class FileModel
     public static ClassifierModel Open(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount, PredictionKind predicts)
     {
         var file = TrainableFile.Read(spec);
+        if (spec.IsSolved)
+        {
+            file = file with { Graph = EvaluationForm.Of(file.Graph), Weights = [] };
+        }
+
         var graph = file.Graph;
         var input = InputOf(graph);
         var codes = WholeNumbers.Takes(input) ? WholeNumbers.AddCast(graph) : null;
         var layout = SampleLayout.Fit(graph, input, sampleShape);
-        file = spec.NewLastLayer == true ? LastLayer.Renew(file, classCount) : file;
+        file = spec.RenewsLastLayer ? LastLayer.Renew(file, classCount, isScaled: spec.LastLayer == LastLayers.Scaled) : file;
         graph = file.Graph;
         var logits = LogitsOf(graph);
         var weights = file.Weights;
@@ -38,7 +43,7 @@ internal static class FileModel
             throw new ModelMismatchException(TrainableTensors.WhyNone(graph));
         }
 
-        var doubts = ExportDoubts.Of(file, spec);
+        var doubts = spec.IsSolved ? null : ExportDoubts.Of(file, spec);
         var frozen = Frozen(WithoutConstants(spec, graph), weights, doubts);
         var trainables = weights.Where(name => !frozen.Contains(name)).ToList();
 
@@ -73,6 +78,7 @@ internal static class FileModel
         {
             Notice = doubts,
             Codes = codes,
+            IsSolved = spec.IsSolved,
         };
     }
 

@@ -9,6 +9,11 @@ namespace FlameEdge.Onnx.Declared;
 internal static class LastLayer
 {
     private const string Name = "new_last_layer";
+    private const string Features = "features";
+
+    // Keeps a row of equal features finite.
+    private const float LeastVariance = 1e-12f;
+
     private static readonly string[] s_reshaping = ["Identity", "Flatten", "Reshape", "Squeeze"];
 
     /// <summary>True if the network gives one value for each class, or one value for two classes.</summary>
@@ -16,7 +21,7 @@ internal static class LastLayer
     public static bool Fits(ModelSpec spec, int classCount)
     {
         var graph = TrainableFile.Read(spec).Graph;
-        var sizes = graph.Types.Of(FileModel.LogitsOf(graph))?.Dimensions.Skip(1).Where(static size => size != 1).ToList();
+        var sizes = graph.Types.Of(OutputOf(graph))?.Dimensions.Skip(1).Where(static size => size != 1).ToList();
 
         // The job reports an output of unknown shape.
         return sizes is null || sizes.SequenceEqual([classCount]) || (sizes is [] && classCount == 2);
@@ -24,10 +29,10 @@ internal static class LastLayer
 
     /// <summary>Replaces a last linear layer, or adds one behind the network. The input's sizes must be fixed already.</summary>
     /// <exception cref="ModelMismatchException">The size of the layer's input is unknown.</exception>
-    public static TrainableFile Renew(TrainableFile file, int outputs)
+    public static TrainableFile Renew(TrainableFile file, int outputs, bool isScaled = false)
     {
         var graph = file.Graph;
-        var output = FileModel.LogitsOf(graph);
+        var output = OutputOf(graph);
         var source = InputOfLinear(graph, output) ?? output;
         if (graph.Types.Of(source)?.Dimensions is not [_, > 0 and var width, ..] sizes)
         {
@@ -39,6 +44,7 @@ internal static class LastLayer
         var writer = new GraphWriter(graph.Graph);
         var features = writer.Existing(source);
         features = sizes.Count == 2 ? features : writer.Op("Flatten", [writer.Op("GlobalAveragePool", features)], Attributes.Of("axis", 1));
+        features = isScaled ? Scaled(features, width) : features;
         var weight = writer.Add(Tensors.Of(writer.Fresh($"{Name}.weight"), [outputs, width], new float[checked(outputs * width)]));
         var bias = writer.Add(Tensors.Of(writer.Fresh($"{Name}.bias"), [outputs], new float[outputs]));
         var logits = writer.Op("Gemm", [features, weight, bias], Attributes.Of("transB", 1));
@@ -47,6 +53,19 @@ internal static class LastLayer
         ClassifierHead.DropUnread(graph.Graph);
         var renewed = new ForwardGraph(graph.Model, graph.Name);
         return file with { Graph = renewed, Weights = [.. file.Weights.Where(renewed.Initializers.ContainsKey), weight.Name, bias.Name] };
+    }
+
+    // A network may give its features beside other outputs.
+    private static string OutputOf(ForwardGraph graph) =>
+        graph.LossOutputs.Any(static output => output.Name == Features) && graph.LossOutputs.All(static output => output.Name != "logits")
+            ? Features
+            : FileModel.LogitsOf(graph);
+
+    // Each row gets the mean 0 and the deviation 1. That needs no figures from other rows, so it also works with private updates.
+    private static Value Scaled(Value features, int width)
+    {
+        var gaps = features - ((1f / width) * features.Sum([1], keep: true));
+        return gaps / (((1f / width) * (gaps * gaps).Sum([1], keep: true)) + LeastVariance).Sqrt();
     }
 
     // Null if the value does not come from a linear layer over rows.

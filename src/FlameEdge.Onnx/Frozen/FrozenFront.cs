@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
-using FlameEdge.Onnx.Training;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Frozen;
@@ -18,15 +16,13 @@ internal sealed class FrozenFront : IDisposable
     private const int BlockRows = 32;
 
     private readonly ConditionalWeakTable<Dataset, Dataset> _outputs = [];
-    private readonly RunOptions _options = new();
-    private readonly InferenceSession _session;
+    private readonly FrozenLayers _layers;
     private readonly IReadOnlyList<int> _sampleShape;
     private readonly int _width;
-    private float[] _converted = [];
 
-    private FrozenFront(InferenceSession session, IReadOnlyList<int> sampleShape, ClassifierModel head)
+    private FrozenFront(FrozenLayers layers, IReadOnlyList<int> sampleShape, ClassifierModel head)
     {
-        _session = session;
+        _layers = layers;
         _sampleShape = sampleShape;
         _width = (int)FrozenCut.WidthOf(head.SampleShape);
         Head = head;
@@ -43,7 +39,7 @@ internal sealed class FrozenFront : IDisposable
             return null;
         }
 
-        var front = new FrozenFront(Sessions.OpenBuilt(layers, model.Graph.Name, threads), model.SampleShape, head);
+        var front = new FrozenFront(new(layers, model.Graph.Name, model.SampleShape, threads), model.SampleShape, head);
         if (front.KeepsRowsApart())
         {
             return front;
@@ -57,17 +53,32 @@ internal sealed class FrozenFront : IDisposable
     public Dataset? OutputsOf(Dataset data) =>
         data.IsOwnTarget || (long)data.Count * _width * sizeof(float) > MaxBytes ? null : _outputs.GetValue(data, OnDemand);
 
+    /// <summary>The output of each row in turn. It is not kept, so the rows may be any number.</summary>
+    public IEnumerable<float[]> Through(Dataset data, CancellationToken cancellationToken)
+    {
+        var size = BlockSizeOf(data);
+        for (var first = 0; first < data.Count; first += size)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            foreach (var output in _layers.Run(data, first, Math.Min(size, data.Count - first)).Chunk(_width))
+            {
+                yield return output;
+            }
+        }
+    }
+
     public void Dispose()
     {
         _outputs.Clear();
-        _options.Dispose();
-        _session.Dispose();
+        _layers.Dispose();
     }
+
+    private static int BlockSizeOf(Dataset data) => Math.Clamp(BlockValues / data.FeatureCount, 1, BlockRows);
 
     // A round of few steps reads few rows. The blocks are fixed, so that a row's bits do not depend on when it is first read.
     private Dataset OnDemand(Dataset data)
     {
-        var size = Math.Clamp(BlockValues / data.FeatureCount, 1, BlockRows);
+        var size = BlockSizeOf(data);
         var blocks = new float[]?[(data.Count + size - 1) / size];
         return new(data.Name, Head.SampleShape, data.ClassCount, Copy, data.Labels) { Measured = data.Measured };
 
@@ -75,7 +86,7 @@ internal sealed class FrozenFront : IDisposable
         {
             var (block, place) = Math.DivRem(row, size);
             var count = Math.Min(size, data.Count - (row - place));
-            var values = blocks[block] ??= Run(data.RowsAt(row - place, count, ref _converted), count);
+            var values = blocks[block] ??= _layers.Run(data, row - place, count);
             values.AsSpan(place * _width, _width).CopyTo(output);
         }
     }
@@ -88,21 +99,13 @@ internal sealed class FrozenFront : IDisposable
         float[] rows = [.. new float[length], .. Enumerable.Range(0, length).Select(_ => (float)random.Below(2))];
         try
         {
-            var before = Run(rows, 2);
+            var before = _layers.Run(rows, 2);
             rows.AsSpan(0, length).Fill(1);
-            return before.Length == 2 * _width && before.AsSpan(_width).SequenceEqual(Run(rows, 2).AsSpan(_width));
+            return before.Length == 2 * _width && before.AsSpan(_width).SequenceEqual(_layers.Run(rows, 2).AsSpan(_width));
         }
         catch (OnnxRuntimeException)
         {
             return false;
         }
-    }
-
-    private float[] Run(ReadOnlyMemory<float> rows, int count)
-    {
-        long[] shape = [count, .. _sampleShape.Select(static size => (long)size)];
-        using var samples = OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, MemoryMarshal.AsMemory(rows), shape);
-        using var outputs = _session.Run(_options, _session.InputNames, [samples], _session.OutputNames);
-        return outputs[0].GetTensorDataAsSpan<float>().ToArray();
     }
 }

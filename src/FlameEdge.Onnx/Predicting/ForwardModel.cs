@@ -3,6 +3,7 @@ using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Onnx.OnlyScoring;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Topology;
@@ -51,14 +52,14 @@ public static class ForwardModel
 
     private static byte[] OfNetwork(JobSpec job, ModelSpec model, IReadOnlyList<int> shape, int classes, ReadOnlyMemory<byte>? parameters)
     {
-        using var trainer = (OnnxTrainer)new OnnxEngine().Open(model, shape, classes, job.Training);
+        using var trainer = new OnnxEngine().Open(model, shape, classes, job.Training);
         trainer.Initialize(job.Seed);
         if (parameters is { } learned)
         {
             trainer.Load(Decoded(learned, trainer.Layout));
         }
 
-        return trainer.Export();
+        return trainer is PatchTrainer patches ? patches.Export() : ((OnnxTrainer)trainer).Export();
     }
 
     private static float[] Decoded(ReadOnlyMemory<byte> parameters, ParameterLayout layout)

@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Topology;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -48,10 +49,12 @@ internal sealed class PredictorGraph
         _logits = (network.Graph.Output.FirstOrDefault(output => output.Name == Logits) ?? network.Graph.Output[0]).Name;
         _graph = new GraphProto { Name = network.Graph.Name };
         _writer = new GraphWriter(_graph);
-        _names[_logits] = _writer.Fresh(Logits);
+        _names[_logits] = _writer.Fresh(GivesMap ? PatchNetwork.Map : Logits);
         string[] outputs = description.PredictsInput ? [Error, Unusual] : [description.Measured is null ? Probabilities : Values];
         Array.ForEach(outputs, output => _writer.Fresh(output));
     }
+
+    private bool GivesMap => _description.PredictsInput && _network.Graph.Name == PatchNetwork.Map;
 
     /// <summary>Builds the predictor of a network that this engine exported. The network is not changed.</summary>
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
@@ -114,17 +117,31 @@ internal sealed class PredictorGraph
 
     private void AppendError(Value rows, double? limit)
     {
-        var (target, width) = _names.TryGetValue(TextureGraph.Target, out var texture)
-            ? (_writer.Existing(texture), Texture.Count)
-            : (rows, _description.Width);
-        var difference = _writer.Existing(Logits) - _writer.Op("Flatten", [target], Attributes.Of("axis", 1));
-        _ = (difference * difference).Sum([1], keep: true) / _writer.Scalar(width);
+        _ = GivesMap ? LargestOfMap() : MeanSquare(rows);
         Name(Error, DataType.Float, 1);
         if (limit is { } largest)
         {
             _writer.Existing(Error).Above((float)largest);
             Name(Unusual, DataType.Bool, 1);
         }
+
+        if (GivesMap)
+        {
+            var sizes = _network.Graph.Output[0].Type.TensorType.Shape.Dim.Skip(1).Select(static size => (object)(int)size.DimValue);
+            _graph.Output.Add(GraphWriter.ValueInfo(PatchNetwork.Map, DataType.Float, [Preparation.Rows, .. sizes]));
+        }
+    }
+
+    private Value LargestOfMap() =>
+        _writer.Op("Flatten", [_writer.Op("GlobalMaxPool", _writer.Existing(PatchNetwork.Map).Unsqueeze(1))], Attributes.Of("axis", 1));
+
+    private Value MeanSquare(Value rows)
+    {
+        var (target, width) = _names.TryGetValue(TextureGraph.Target, out var texture)
+            ? (_writer.Existing(texture), Texture.Count)
+            : (rows, _description.Width);
+        var difference = _writer.Existing(Logits) - _writer.Op("Flatten", [target], Attributes.Of("axis", 1));
+        return (difference * difference).Sum([1], keep: true) / _writer.Scalar(width);
     }
 
     // Makes the last node's result an output.

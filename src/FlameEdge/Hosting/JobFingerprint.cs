@@ -74,6 +74,11 @@ public static class JobFingerprint
             add("newLastLayer");
         }
 
+        if (job.Model?.LastLayer is { } lastLayer)
+        {
+            add($"lastLayer={lastLayer}");
+        }
+
         if (job.Model is { HasOwnLoop: true } own)
         {
             add($"trainer={own.Trainer}|settings={own.Settings}");

@@ -17,7 +17,19 @@ public partial class FeatureFolderTests
         ["Training"],
         ["Privacy"],
         ["Collecting"],
-        ["Selection", "Sampling", "Coordination", "Replicas", "Fairness", "Personal", "SecureAggregation", "Ring", "Trees", "OnlyScoring"],
+        [
+            "Selection",
+            "Sampling",
+            "Coordination",
+            "Replicas",
+            "Fairness",
+            "Personal",
+            "SecureAggregation",
+            "Ring",
+            "Trees",
+            "Solving",
+            "OnlyScoring",
+        ],
         ["Hybrid"],
     ];
 

@@ -36,6 +36,7 @@ internal static class JobAssembly
         PatchChecks.Check(graph);
         NumberChecks.Check(graph);
         TreeChecks.Check(graph);
+        SolvedChecks.Check(graph);
         OwnLoopChecks.Check(graph);
         ScoringChecks.Check(graph);
         Compatibility.Check(JobFeatures.Of(graph, isToRun: programs is not null), problems);

@@ -215,6 +215,11 @@ internal static class JobFeatures
             yield return TreeChecks.TraitsAt(At("model"));
         }
 
+        if (job.Model is { IsSolved: true })
+        {
+            yield return SolvedChecks.TraitsAt(At("model"), job.Training.Predicts);
+        }
+
         SpecNode At(string key) => (job.Root as SpecMapping)?[key] ?? job.Root;
     }
 }

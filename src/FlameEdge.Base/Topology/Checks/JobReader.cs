@@ -107,7 +107,7 @@ public static class JobReader
             Backend = job.Scalar("backend") is { } backend ? LocatedName.Of(Fields.NormalizeCase(backend, Vocabulary.Own.Backends)) : null,
             Model = model,
             Training = TrainingReader.Training(job.Mapping("training"), training, "training", problems, isWhole: true, kinds: kinds),
-            Rounds = SettingsReader.Rounds(rounds, model, problems),
+            Rounds = SettingsReader.Rounds(rounds, model, problems, predicts),
             QuorumNode = rounds?["quorum"],
             Fleet = FleetReader.Fleet(job.Mapping("fleet"), problems),
             Canoe = CanoeReader.Canoe(job.Mapping("canoe"), folder, problems),

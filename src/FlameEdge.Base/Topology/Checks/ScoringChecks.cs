@@ -42,9 +42,10 @@ internal static class ScoringChecks
             );
         }
 
-        if (job.Model is { NewLastLayer: true })
+        if (job.Model is { RenewsLastLayer: true } renewed)
         {
-            yield return (root["model"], "so a new last layer would stay random; remove newLastLayer, or raise count");
+            var key = renewed.LastLayer is null ? "newLastLayer" : "lastLayer";
+            yield return (root["model"], $"so a new last layer would stay random; remove {key}, or raise count");
         }
 
         if (

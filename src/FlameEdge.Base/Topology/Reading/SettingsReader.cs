@@ -13,7 +13,11 @@ internal static class SettingsReader
     // An epoch of a user's network often takes minutes. A fleet gives all jobs this deadline.
     private static readonly TimeSpan s_deadlineOfLoops = TimeSpan.FromMinutes(10);
 
+    // In the first round, a gateway runs the network on all its rows.
+    private static readonly TimeSpan s_deadlineOfSums = TimeSpan.FromHours(1);
+
     private static readonly string[] s_ofTrees = ["trees", "depth"];
+    private static readonly string[] s_ofOnnx = ["trainingMode", "lastLayer"];
 
     public static ModelSpec? Model(SpecMapping? node, string folder, SpecProblems problems)
     {
@@ -53,9 +57,9 @@ internal static class SettingsReader
             problems.Add(hidden, "model: hidden belongs to kind: mlp; remove it");
         }
 
-        if (kind is not "onnx" && fields["trainingMode"] is { } mode)
+        foreach (var key in s_ofOnnx.Where(key => kind is not "onnx" && fields[key] is not null))
         {
-            problems.Add(mode, "model: trainingMode belongs to kind: onnx; remove it");
+            problems.Add(fields[key] ?? node, $"model: {key} belongs to kind: onnx; remove it");
         }
 
         foreach (var key in s_ofTrees.Where(key => kind is not ModelSpec.TreesKind && fields[key] is not null))
@@ -84,17 +88,29 @@ internal static class SettingsReader
             TrainLast = fields.Whole("trainLast", 1),
             TrainingMode = fields.Value("trainingMode")?.Flag(),
             NewLastLayer = fields.Value("newLastLayer")?.Flag(),
+            LastLayer = fields.OneOf("lastLayer", [LastLayers.Solved, LastLayers.Scaled]),
             Path = fields.Text("path") is { } path ? Paths.Resolve(fields.Scalar("path")!, path, folder, problems) : null,
         };
         return OwnModelReader.AddTo(model, fields);
     }
 
-    public static RoundSpec Rounds(SpecMapping? node, ModelSpec? model, SpecProblems problems)
+    public static RoundSpec Rounds(
+        SpecMapping? node,
+        ModelSpec? model,
+        SpecProblems problems,
+        PredictionKind predicts = PredictionKind.Class
+    )
     {
         var basis = model switch
         {
             { IsTrees: true } => new RoundSpec { Count = TreeSettings.RoundsOf(model) },
             { HasOwnLoop: true } => new RoundSpec { Deadline = s_deadlineOfLoops },
+            { IsSolved: true } => new RoundSpec
+            {
+                Count = LastLayers.RoundsOf(predicts),
+                Deadline = s_deadlineOfSums,
+                LargestValue = LastLayers.LargestSum,
+            },
             _ => new RoundSpec(),
         };
         if (node is null)

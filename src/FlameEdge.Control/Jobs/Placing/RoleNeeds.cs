@@ -66,6 +66,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return ModuleFile.Support;
         }
 
+        if (job.Model?.LastLayer is not null)
+        {
+            yield return LastLayers.Support;
+        }
+
         if (OwnLosses.Has(job))
         {
             yield return OwnLosses.Support;

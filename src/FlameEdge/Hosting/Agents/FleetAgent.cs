@@ -113,6 +113,7 @@ public sealed partial class FleetAgent : IDisposable
                 DescribedFile.Support,
                 CalendarFeatures.Support,
                 ModuleFile.Support,
+                LastLayers.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
             ],

@@ -1,0 +1,17 @@
+namespace FlameEdge.Topology;
+
+/// <summary>The values of <see cref="ModelSpec.LastLayer"/>.</summary>
+internal static class LastLayers
+{
+    /// <summary>An agent lists this under <c>supports</c> if it reads the key.</summary>
+    public const string Support = "last-layers";
+
+    public const string Solved = "solved";
+    public const string Scaled = "scaled";
+
+    /// <summary>The default <c>rounds.largestValue</c> of a solved model. Its sums hold the squares of features.</summary>
+    public const double LargestSum = 1e8;
+
+    /// <summary>The rounds that a solved model needs. Good parts need a second one, for the usual distance at each place.</summary>
+    public static int RoundsOf(PredictionKind predicts) => predicts == PredictionKind.Input ? 2 : 1;
+}
