@@ -64,31 +64,7 @@ public static class JobFingerprint
             add("trainingMode");
         }
 
-        if (job.Model is { IsOnlyScored: true })
-        {
-            add("onlyScored");
-        }
-
-        if (job.Model is { NewLastLayer: true })
-        {
-            add("newLastLayer");
-        }
-
-        if (job.Model?.LastLayer is { } lastLayer)
-        {
-            add($"lastLayer={lastLayer}");
-        }
-
-        if (job.Model is { HasOwnLoop: true } own)
-        {
-            add($"trainer={own.Trainer}|settings={own.Settings}");
-        }
-
-        if (job.Model is { IsTrees: true } trees)
-        {
-            add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
-        }
-
+        AddKindOfModel(job, add);
         foreach (
             var dataset in job
                 .Datasets.Values.Where(dataset => dataset.HoldOut > 0)
@@ -132,6 +108,34 @@ public static class JobFingerprint
                     add($"{id}|calendar={string.Join(',', source.Calendar)}");
                 }
             }
+        }
+    }
+
+    private static void AddKindOfModel(JobSpec job, Action<string> add)
+    {
+        if (job.Model is { IsOnlyScored: true })
+        {
+            add("onlyScored");
+        }
+
+        if (job.Model is { NewLastLayer: true })
+        {
+            add("newLastLayer");
+        }
+
+        if (job.Model?.LastLayer is { } lastLayer)
+        {
+            add($"lastLayer={lastLayer}");
+        }
+
+        if (job.Model is { HasOwnLoop: true } own)
+        {
+            add($"trainer={own.Trainer}|settings={own.Settings}");
+        }
+
+        if (job.Model is { IsTrees: true } trees)
+        {
+            add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
         }
     }
 
