@@ -59,14 +59,14 @@ internal sealed class AheadHelp(SiteSetup setup, ExampleStore stored, Intake int
             writer.Number(one.First.Limit);
         });
 
-    // The stored rows are still the same, so they give the same second score.
+    // The stored rows are still the same, so they give the same second scores.
     public void Read(SnapshotReader reader) =>
         _specialists.AddRange(
             reader.Items(() =>
             {
                 var stage = intake.ReadStage(reader);
-                var second = stage.Offsets.Count > 0 ? AheadSpecialist.Of(stage, stored)?.Second : null;
-                return new AheadSpecialist(stage, new(stage.Network, (float)reader.Number()), second);
+                var seconds = stage.Offsets.Count > 0 ? AheadSpecialist.Of(stage, stored)?.Seconds : null;
+                return new AheadSpecialist(stage, new(stage.Network, (float)reader.Number()), seconds ?? []);
             })
         );
 

@@ -413,14 +413,17 @@ public sealed class Intake(
         )
         {
             Packet = arrival.Bytes,
-            Offsets =
-            [
-                .. arrival
-                    .Knowledge.Offsets.Select(offset => KeyValuePair.Create(Array.IndexOf(_labelIds, offset.LabelId), offset.Values()))
-                    .Where(static offset => offset.Key >= 0),
-            ],
+            Offsets = ByLabel(arrival.Knowledge.Offsets),
+            InputOffsets = ByLabel(arrival.Knowledge.InputOffsets),
             Patched = arrival.Packet.Patch is { } patch && ensemble.Model is OwnNetwork own ? new(own.Front, patch) : null,
         };
+
+    private KeyValuePair<int, double[]>[] ByLabel(IEnumerable<MeanOffset> offsets) =>
+        [
+            .. offsets
+                .Select(one => KeyValuePair.Create(Array.IndexOf(_labelIds, one.LabelId), one.Values()))
+                .Where(static one => one.Key >= 0),
+        ];
 
     void IRemembered.Write(SnapshotWriter writer)
     {

@@ -149,7 +149,7 @@ internal sealed class KnowledgeProvider : IRemembered
         var others = known.Select(static one => one.Key).Except(request.Classes.Select(static demand => demand.LabelId));
         var extractor = new OffsetExtractor(_examples, _labelIds, others);
         var patched = packet.Patch is { } patch ? new PatchedFront(((OwnNetwork)_ensemble.Model).Front, patch) : null;
-        return packet with { Classes = [.. packet.Classes.Select(one => extractor.AddTo(StageOf(one), one))] };
+        return packet with { Classes = extractor.AddTo(packet.Classes, StageOf) };
 
         Stage StageOf(ClassKnowledge one) =>
             new(0, one.Restore(), _setup.Averaging(packet.AveragingFactor), PacketOrigin.Nowhere, one.RestoreFront()) { Patched = patched };

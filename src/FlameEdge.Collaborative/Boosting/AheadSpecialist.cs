@@ -2,11 +2,11 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>A specialist for a class of which the site has too few rows to fit it. Either of its scores can name the class.</summary>
+/// <summary>A specialist for a class of which the site has too few rows to fit it. Each of its scores can name the class.</summary>
 /// <param name="Stage">The specialist, as it has arrived.</param>
 /// <param name="First">The specialist's own score.</param>
-/// <param name="Second">Its <see cref="SecondScore"/>; null without the helper's means, and if they do not fit the site's rows.</param>
-internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, LimitedScore? Second)
+/// <param name="Seconds">Its <see cref="SecondScore"/>s; none without the helper's means, and if they do not fit the site's rows.</param>
+internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, IReadOnlyList<LimitedScore> Seconds)
 {
     // In 60 trials with right labels, the swap ratio was never below 0.1, and three times below 0.3.
     private const double SwappedBelow = 0.1;
@@ -35,12 +35,14 @@ internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, LimitedS
             return null;
         }
 
-        var second = SecondScore.Of(stage, inputs);
-        var least = second?.SwapRatio < DoubtfulBelow ? LeastLimitInDoubt : LeastSecondLimit;
-        return new(stage, first, second is { SwapRatio: >= UnusableBelow } ? LimitedScore.Of(second.Leads, others, least) : null)
-        {
-            HasSwappedLabels = second?.SwapRatio < SwappedBelow,
-        };
+        // Only the offsets of the units come from all known classes, so they decide about swapped labels.
+        var ofUnits = SecondScore.Of(stage, inputs, isOfInputs: false);
+        var least = ofUnits?.SwapRatio < DoubtfulBelow ? LeastLimitInDoubt : LeastSecondLimit;
+        SecondScore?[] seconds = ofUnits is { SwapRatio: >= UnusableBelow }
+            ? [ofUnits, SecondScore.Of(stage, inputs, isOfInputs: true)]
+            : [];
+        var limited = seconds.OfType<SecondScore>().Select(second => LimitedScore.Of(second.Leads, others, least));
+        return new(stage, first, [.. limited.OfType<LimitedScore>()]) { HasSwappedLabels = ofUnits?.SwapRatio < SwappedBelow };
     }
 
     /// <summary>The second scores of specialists, and then their first scores. A later group overrules an earlier one.</summary>
@@ -49,7 +51,7 @@ internal sealed record AheadSpecialist(Stage Stage, LimitedScore First, LimitedS
     {
         (Stage, LimitedScore)[][] groups =
         [
-            [.. specialists.Where(static one => one.Second is not null).Select(static one => (one.Stage, one.Second!))], // Not null here.
+            [.. specialists.SelectMany(static one => one.Seconds, static (one, second) => (one.Stage, second))],
             [.. specialists.Select(static one => (one.Stage, one.First))],
         ];
         return groups.Where(static group => group.Length > 0);

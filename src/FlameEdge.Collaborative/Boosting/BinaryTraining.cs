@@ -67,7 +67,18 @@ public static class BinaryTraining
     }
 
     /// <summary>Joins rows into one array [rows, width].</summary>
-    public static float[] Stack(IReadOnlyList<float[]> rows) => [.. rows.SelectMany(row => row)];
+    public static float[] Stack(IReadOnlyList<float[]> rows)
+    {
+        var stacked = new float[rows.Sum(static row => row.Length)];
+        var at = 0;
+        foreach (var row in rows)
+        {
+            row.CopyTo(stacked, at);
+            at += row.Length;
+        }
+
+        return stacked;
+    }
 
     private static int LowerBound(float[] sorted, float value)
     {

@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>A score for a borrowed class that allows for the difference between two sites (our design).</summary>
-/// <remarks>It is the lead of the class's linear discriminant over all others, on the specialist's significant units.</remarks>
+/// <remarks>It is the lead of the class's linear discriminant over all others, on the specialist's significant units or inputs.</remarks>
 /// <param name="Leads">From the specialist's inputs to the lead over each other class. The least lead is the score.</param>
 /// <param name="SwapRatio">See <see cref="MeanGuess.SwapRatio"/>.</param>
 internal sealed record SecondScore(DenseNetwork Leads, double SwapRatio)
@@ -18,17 +18,20 @@ internal sealed record SecondScore(DenseNetwork Leads, double SwapRatio)
     /// <summary>Returns the score; null if the helper has sent no offset from a class that the site knows.</summary>
     /// <param name="stage">The specialist, as it has arrived.</param>
     /// <param name="inputs">For each class, the specialist's inputs for its stored rows.</param>
-    public static SecondScore? Of(Stage stage, IReadOnlyList<float[]> inputs)
+    /// <param name="isOfInputs">True to compute the score from the inputs, false from the units.</param>
+    public static SecondScore? Of(Stage stage, IReadOnlyList<float[]> inputs, bool isOfInputs)
     {
-        var units = new SpecialistUnits(stage.Network);
-        var offsets = stage.Offsets.Where(one => one.Key != stage.Label && RowsOf(one.Key) >= KnownFrom).ToList();
+        var units = new SpecialistUnits(stage.Network, isOfInputs);
+        var offsets = (isOfInputs ? stage.InputOffsets : stage.Offsets)
+            .Where(one => one.Key != stage.Label && RowsOf(one.Key) >= KnownFrom)
+            .ToList();
         if (offsets.Count == 0)
         {
             return null;
         }
 
         var spread = new ClassSpread([.. inputs.Select(rows => units.Of(rows))], units.Width);
-        var ridge = RidgeShare * spread.VarianceOf(..);
+        var ridge = (isOfInputs ? spread.RidgeShareOf(units.Width) : RidgeShare) * spread.VarianceOf(..);
         var covariance = spread.CovarianceOf(.., _ => ridge);
 
         // A known class has rows, so its mean is not null.

@@ -39,6 +39,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>The helper's <see cref="MeanOffset"/> from each other class that it has sent one for.</summary>
     internal IReadOnlyList<KeyValuePair<int, double[]>> Offsets { get; init; } = [];
 
+    /// <summary>The same for the network's inputs.</summary>
+    internal IReadOnlyList<KeyValuePair<int, double[]>> InputOffsets { get; init; } = [];
+
     /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 

@@ -17,8 +17,6 @@ internal static class ComputedLayer
     private const double HiddenBesideTable = 1;
     private const double HiddenBesideWideRow = 0.1;
     private const int WidestTable = 128;
-    private const double LeastRowShare = 0.003;
-    private const double LargestRowShare = 3;
 
     /// <summary>Returns the layer from the features to the logits; null if there is no stored row, or a value is not finite.</summary>
     public static DenseNetwork? Of(FinalFeatures features, ExampleStore stored)
@@ -34,7 +32,7 @@ internal static class ComputedLayer
             .. Enumerable.Range(0, stored.ClassCount).Select(label => features.Of(BinaryTraining.Stack(stored.Spaced(label, most)))),
         ];
         var spread = new ClassSpread(rows, features.Width);
-        var ofRow = features.RowWidth == 0 ? 0 : RowShare(features, rows) * spread.VarianceOf(..features.RowWidth);
+        var ofRow = features.RowWidth == 0 ? 0 : spread.RidgeShareOf(features.RowWidth) * spread.VarianceOf(..features.RowWidth);
         var ofHidden = features.HiddenWidth == 0 ? 0 : HiddenShare(features) * spread.VarianceOf(features.RowWidth..);
         var parameters = LinearDiscriminants.Layer(spread.Means, block =>
             spread.CovarianceOf(block, at => at < features.RowWidth ? ofRow : ofHidden)
@@ -42,13 +40,6 @@ internal static class ComputedLayer
         var layer = new DenseNetwork(features.Width, stored.ClassCount);
         layer.Load(parameters);
         return TensorPrimitives.IsFiniteAll<float>(parameters) ? layer : null;
-    }
-
-    // Few rows cannot show the covariance of many values. With the least share, 300 pictures of digits lost 16 points.
-    private static double RowShare(FinalFeatures features, float[][] rows)
-    {
-        var valuesPerRow = (double)features.RowWidth / rows.Sum(some => some.Length / features.Width);
-        return Math.Clamp(valuesPerRow * valuesPerRow, LeastRowShare, LargestRowShare);
     }
 
     private static double HiddenShare(FinalFeatures features) =>

@@ -8,6 +8,8 @@ internal sealed class ClassSpread
 {
     private const int EqualFrom = 20;
     private const int RowsAtOnce = 256;
+    private const double LeastRidgeShare = 0.003;
+    private const double LargestRidgeShare = 3;
 
     // Rows may not vary within their classes, as with one row of each. The distances between the classes then give the scale.
     private const double LeastShareOfBetween = 1e-6;
@@ -55,6 +57,14 @@ internal sealed class ClassSpread
         return Math.Max(within, LeastShareOfBetween * between) is var variance and not 0 ? variance : 1;
 
         static double Square(double value) => value * value;
+    }
+
+    /// <summary>The share of their mean variance that so many measured values need on the diagonal of their covariance.</summary>
+    /// <remarks>Few rows cannot show the covariance of many values. With the least share, 300 pictures of digits lost 16 points.</remarks>
+    public double RidgeShareOf(int values)
+    {
+        var valuesPerRow = (double)values / Enumerable.Range(0, _rows.Count).Sum(CountOf);
+        return Math.Clamp(valuesPerRow * valuesPerRow, LeastRidgeShare, LargestRidgeShare);
     }
 
     /// <summary>The covariance of some features.</summary>

@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>
 /// A plain dot product reads two values per multiplication. A block of four by two reads six values for eight multiplications. On the
 /// network of the MNIST streams (784-128-64-10), a step then takes a fifth of the time. Each sum has the same order, and so the same bits,
-/// with vectors of 128 and 256 bits.
+/// with vectors of 128 and 256 bits. The loops are optimized at once, because most jobs end before the runtime would do that.
 /// </remarks>
 internal static class DenseKernels
 {
@@ -23,6 +23,7 @@ internal static class DenseKernels
     /// <summary>
     /// outputs[r, u] = inputs[r] · weights[u] + biases[u]; inputs [rows, width], weights [units, width], outputs [rows, units].
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Forward(
         ReadOnlySpan<float> inputs,
         ReadOnlySpan<float> weights,
@@ -61,6 +62,7 @@ internal static class DenseKernels
     }
 
     /// <summary>sums[i] = Σ_k factors[i · stride + k · step] · rows[k]; rows [terms, width], sums [count, width], overwritten.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void WeightedSums(
         ReadOnlySpan<float> factors,
         int stride,
@@ -90,6 +92,7 @@ internal static class DenseKernels
     }
 
     // Half of the factors are zero at random, so a mask leaves them out: a branch would often be mispredicted.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void SumOne(ReadOnlySpan<float> factors, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int from)
     {
         var width = sums.Length;
@@ -121,6 +124,7 @@ internal static class DenseKernels
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void DotFourByTwo(
         ReadOnlySpan<float> inputs,
         ReadOnlySpan<float> weights,
@@ -195,6 +199,7 @@ internal static class DenseKernels
         (output[0], output[1]) = (a, b);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void SumFourByTwo(
         ReadOnlySpan<float> factors,
         int stride,

@@ -2,7 +2,9 @@ namespace FlameEdge.Collaborative.Networks;
 
 /// <summary>The significant units of a specialist: its first layer before the ReLU. With only one layer, they are its inputs.</summary>
 /// <remarks>Only differences between rows are used, so the layer's biases are left out.</remarks>
-internal sealed class SpecialistUnits(DenseNetwork specialist)
+/// <param name="specialist">The specialist.</param>
+/// <param name="areInputs">True to take the inputs in place of the first layer.</param>
+internal sealed class SpecialistUnits(DenseNetwork specialist, bool areInputs = false)
 {
     /// <summary>The most units whose means a packet holds.</summary>
     public const int MaxWidth = 256;
@@ -10,7 +12,7 @@ internal sealed class SpecialistUnits(DenseNetwork specialist)
     /// <summary>The number of units.</summary>
     public int Width => HasLayer ? First.Outputs : First.Inputs;
 
-    private bool HasLayer => specialist.Layers.Count > 1;
+    private bool HasLayer => !areInputs && specialist.Layers.Count > 1;
 
     private UnitLayer First => specialist.Layers[0];
 

@@ -52,6 +52,12 @@ public sealed record ClassKnowledge
     /// <summary>Where the class lies, seen from other classes. Specialists of one packet that have offsets name the same classes.</summary>
     internal IReadOnlyList<MeanOffset> Offsets { get; init; } = [];
 
+    /// <summary>The same for the specialist's inputs, from some of the classes of <see cref="Offsets"/>.</summary>
+    internal IReadOnlyList<MeanOffset> InputOffsets { get; init; } = [];
+
+    /// <summary>The number of inputs of the specialist's network.</summary>
+    internal int InputWidth => Scattered is [var first, ..] ? first.Inputs : Layers[0].Inputs;
+
     /// <summary>The number of values in an offset: the units of the first layer, or the inputs if there is only one layer.</summary>
     internal int OffsetWidth =>
         Scattered is [var only] ? only.Inputs

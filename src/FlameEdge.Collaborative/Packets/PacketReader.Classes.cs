@@ -65,8 +65,21 @@ public ref partial struct PacketReader
                 offsets[i] = new(labels[i], Scale(), Signed(width));
             }
 
-            classes[at] = classes[at] with { Offsets = offsets };
+            classes[at] = classes[at] with { Offsets = offsets, InputOffsets = InputOffsets(labels, classes[at].InputWidth) };
         }
+    }
+
+    private MeanOffset[] InputOffsets(ulong[] labels, int inputs)
+    {
+        var offsets = new MeanOffset[Count(Byte(), 0, inputs <= SpecialistUnits.MaxWidth ? labels.Length : 0, "offsets of inputs")];
+        for (var i = 0; i < offsets.Length; i++)
+        {
+            offsets[i] = new(labels[Count(Byte(), 0, labels.Length - 1, "as the class of an offset")], Scale(), Signed(inputs));
+        }
+
+        return offsets.DistinctBy(static offset => offset.LabelId).Count() == offsets.Length
+            ? offsets
+            : throw Fault("an offset occurs twice");
     }
 
     private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) =>

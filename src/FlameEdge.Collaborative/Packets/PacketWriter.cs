@@ -48,7 +48,7 @@ public static partial class PacketWriter
             Class(writer, knowledge);
         }
 
-        Offsets(writer, [.. packet.Classes.Select(static knowledge => knowledge.Offsets).Where(static offsets => offsets.Count > 0)]);
+        Offsets(writer, [.. packet.Classes.Where(static knowledge => knowledge.Offsets.Count > 0)]);
         return Sealed(writer);
     }
 
@@ -100,24 +100,36 @@ public static partial class PacketWriter
     /// <summary>Returns the hash of a packet's bytes, which identifies it in caches and in records of origin.</summary>
     public static ulong ContentHash(ReadOnlySpan<byte> packet) => XxHash3.HashToUInt64(packet);
 
-    private static void Offsets(ArrayBufferWriter<byte> writer, IReadOnlyList<MeanOffset>[] ofClasses)
+    private static void Offsets(ArrayBufferWriter<byte> writer, ClassKnowledge[] classes)
     {
-        if (ofClasses is not [var first, ..])
+        if (classes is not [var first, ..])
         {
             return;
         }
 
-        Byte(writer, (byte)first.Count);
-        foreach (var offset in first)
+        ulong[] labels = [.. first.Offsets.Select(static offset => offset.LabelId)];
+        Byte(writer, (byte)labels.Length);
+        Array.ForEach(labels, label => Number(writer, label));
+        foreach (var knowledge in classes)
         {
-            Number(writer, offset.LabelId);
-        }
+            foreach (var offset in knowledge.Offsets)
+            {
+                Offset(writer, offset);
+            }
 
-        foreach (var offset in ofClasses.SelectMany(static offsets => offsets))
-        {
-            Number(writer, BitConverter.HalfToUInt16Bits(offset.Scale));
-            Signed(writer, offset.Steps);
+            Byte(writer, (byte)knowledge.InputOffsets.Count);
+            foreach (var offset in knowledge.InputOffsets)
+            {
+                Byte(writer, (byte)Array.IndexOf(labels, offset.LabelId));
+                Offset(writer, offset);
+            }
         }
+    }
+
+    private static void Offset(ArrayBufferWriter<byte> writer, MeanOffset offset)
+    {
+        Number(writer, BitConverter.HalfToUInt16Bits(offset.Scale));
+        Signed(writer, offset.Steps);
     }
 
     private static void Patch(ArrayBufferWriter<byte> writer, Patch patch)

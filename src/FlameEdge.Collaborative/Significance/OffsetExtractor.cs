@@ -1,6 +1,7 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Significance;
 
@@ -16,6 +17,9 @@ internal sealed class OffsetExtractor(ExampleStore examples, ulong[] labelIds, I
     // A mean of so many rows is exact to an eighth of their deviation.
     private const int MeanRows = 64;
 
+    // The offsets of the inputs take only the room that those of the units leave within this size.
+    private const int UsualBytes = 200;
+
     private readonly int[] _others =
     [
         .. ofTarget
@@ -24,10 +28,27 @@ internal sealed class OffsetExtractor(ExampleStore examples, ulong[] labelIds, I
             .Take(MeanOffset.MaxClasses),
     ];
 
-    /// <summary>Adds the offsets to a specialist, unless its class has few rows, its units are many or their offsets too large.</summary>
-    /// <param name="stage">The specialist, as the target will run it.</param>
-    /// <param name="knowledge">The same specialist in the packet.</param>
-    public ClassKnowledge AddTo(Stage stage, ClassKnowledge knowledge)
+    /// <summary>Adds the offsets to the specialists of a packet.</summary>
+    /// <param name="classes">The specialists.</param>
+    /// <param name="stageOf">Gives a specialist as the target will run it.</param>
+    public ClassKnowledge[] AddTo(IReadOnlyList<ClassKnowledge> classes, Func<ClassKnowledge, Stage> stageOf)
+    {
+        ClassKnowledge[] whole = [.. classes.Select(one => WithOffsets(one, stageOf(one)))];
+        var used = 1 + (sizeof(ulong) * _others.Length) + whole.Sum(static one => 1 + one.Offsets.Sum(static offset => offset.Bytes));
+        var room = (UsualBytes - used) / whole.Length;
+        return
+        [
+            .. whole.Select(one =>
+                one with
+                {
+                    InputOffsets = [.. one.InputOffsets.TakeWhile((offset, at) => (at + 1) * (1 + offset.Bytes) <= room)],
+                }
+            ),
+        ];
+    }
+
+    // The offsets of the inputs begin with the nearest class, because that has most weight in the target's guess.
+    private ClassKnowledge WithOffsets(ClassKnowledge knowledge, Stage stage)
     {
         var units = new SpecialistUnits(stage.Network);
         var borrowed = Array.IndexOf(labelIds, knowledge.LabelId);
@@ -37,14 +58,24 @@ internal sealed class OffsetExtractor(ExampleStore examples, ulong[] labelIds, I
         }
 
         var own = MeanOf(borrowed);
-        MeanOffset[] offsets = [.. _others.Select(OffsetFrom).OfType<MeanOffset>()];
-        return offsets.Length == _others.Length ? knowledge with { Offsets = offsets } : knowledge;
+        var gaps = Array.ConvertAll(_others, other => own.Zip(MeanOf(other), static (one, from) => (float)(one - from)).ToArray());
+        MeanOffset[] ofUnits = [.. gaps.Select((gap, at) => MeanOffset.Of(labelIds[_others[at]], units.Of(gap))).OfType<MeanOffset>()];
+        if (ofUnits.Length < _others.Length)
+        {
+            return knowledge;
+        }
 
-        MeanOffset? OffsetFrom(int other) =>
-            MeanOffset.Of(labelIds[other], [.. own.Zip(MeanOf(other), static (one, from) => (float)(one - from))]);
+        var nearest = Enumerable
+            .Range(0, stage.Network.Layers.Count > 1 ? gaps.Length : 0)
+            .OrderBy(at => PortableSums.Norm<double>(ofUnits[at].Values()));
+        return knowledge with
+        {
+            Offsets = ofUnits,
+            InputOffsets = [.. nearest.Select(at => MeanOffset.Of(ofUnits[at].LabelId, gaps[at])).OfType<MeanOffset>()],
+        };
 
         // Each of these classes has rows, so its mean is not null.
         double[] MeanOf(int label) =>
-            ClassSpread.MeanOf(units.Of(stage.Inputs(BinaryTraining.Stack(examples.Spaced(label, MeanRows))).Span), units.Width)!;
+            ClassSpread.MeanOf(stage.Inputs(BinaryTraining.Stack(examples.Spaced(label, MeanRows))).Span, stage.Network.FeatureCount)!;
     }
 }

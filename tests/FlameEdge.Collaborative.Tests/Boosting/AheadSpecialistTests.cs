@@ -39,7 +39,7 @@ public class AheadSpecialistTests
     public void A_second_score_names_its_class_unless_a_first_score_names_another()
     {
         float[] logits = [5, 1, 2, 5, 1, 2];
-        var withSecond = Limited(2, -1, limit: 0) with { Second = new(StageOf(2, 100).Network, 0) };
+        var withSecond = Limited(2, -1, limit: 0) with { Seconds = [new(StageOf(2, 100).Network, 0)] };
 
         AheadSpecialist.Apply([Limited(1, 1, limit: 2), withSecond], new float[] { 1, 3 }, logits, classes: 3);
 
@@ -49,7 +49,7 @@ public class AheadSpecialistTests
     private static AheadSpecialist Limited(int label, float weight, float limit)
     {
         var stage = StageOf(label, weight);
-        return new(stage, new(stage.Network, limit), null);
+        return new(stage, new(stage.Network, limit), []);
     }
 
     private static Stage StageOf(int label, float weight)

@@ -32,6 +32,7 @@ public class SecondScoreTests
         site.Ahead.Take(Learned(Fault + 1).Help(request), "helper", site.Setup.LabelIds);
 
         Assert.InRange(Recall(site, Fault), least, most);
+        Assert.Equal(takesOffsets ? 2 : 0, Assert.Single(site.Ahead.Specialists).Seconds.Count);
         Assert.All(Enumerable.Range(0, Fault), label => Assert.InRange(Recall(site, label), 0.95, 1));
     }
 
@@ -81,8 +82,7 @@ public class SecondScoreTests
 
             var growth = helper.Help(request)!.Length - helper.Help(request with { TakesOffsets = false })!.Length; // It knows the classes.
 
-            Assert.Equal(1 + (8 * known) + (10 * known * (8 - known)), growth);
-            Assert.InRange(growth, 1, 200);
+            Assert.InRange(growth, 1 + (8 * known) + ((1 + (10 * known)) * (8 - known)), 200);
         }
     }
 
@@ -104,17 +104,19 @@ public class SecondScoreTests
         Assert.Equal(offsets, Assert.Single(packet.Knowledge!.Classes).Offsets.Count); // It has asked for a class.
     }
 
-    // The offsets are the last 1 + 3 · 8 + 3 · 10 bytes before the checksum.
+    // The offsets are the last 1 + 3 · 8 + 3 · 10 + 1 + 3 · 11 bytes before the checksum.
     [Theory]
     [InlineData(0, new byte[] { 0 }, "0 classes with offsets")]
     [InlineData(0, new byte[] { 33 }, "33 classes with offsets")]
-    [InlineData(0, new byte[] { 4 }, "are left")]
+    [InlineData(55, new byte[] { 4 }, "4 offsets of inputs")]
+    [InlineData(55, new byte[] { 2 }, "bytes follow")]
+    [InlineData(56, new byte[] { 3 }, "3 as the class of an offset")]
     [InlineData(1, new byte[] { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }, "an offset occurs twice")]
     [InlineData(25, new byte[] { 0x00, 0x7C }, "a scale is negative or not finite")]
     public void Impossible_offsets_are_refused(int place, byte[] bytes, string reason)
     {
         var packet = Learned(Fault + 1).Help(Learned(Fault).RequestsAhead(64).Single())![..^4]; // The helper knows the class.
-        bytes.CopyTo(packet, packet.Length - 55 + place);
+        bytes.CopyTo(packet, packet.Length - 89 + place);
 
         var refusal = Assert.Throws<PayloadException>(() => PacketReader.Read(PacketSamples.Sealed(packet)));
 

@@ -73,7 +73,7 @@ public sealed class SitePredictorTests
         site.Ahead.Take(helper.Help(request), "helper", site.Setup.LabelIds);
 
         Assert.All(sites.Recalls(site), static recall => Assert.InRange(recall, 0.8, 1));
-        Assert.Contains(site.Ahead.Specialists, static one => one.Second is not null);
+        Assert.Contains(site.Ahead.Specialists, static one => one.Seconds.Count > 0);
         AssertAnswersAlike(sites, site);
     }
 
