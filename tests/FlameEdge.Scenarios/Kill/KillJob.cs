@@ -210,6 +210,22 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             rounds
         );
 
+    /// <summary>The same job with a last layer that is solved on a network's file. It has one round.</summary>
+    public KillJob WithSolvedLayer(string name, string network)
+    {
+        var job = JsonNode.Parse(Text)!.AsObject();
+        job["job"] = name;
+        job["model"] = new JsonObject
+        {
+            ["kind"] = "onnx",
+            ["path"] = network,
+            ["lastLayer"] = "solved",
+        };
+        job["rounds"]!["count"] = 1;
+        job.Remove("training");
+        return this with { Name = name, Text = job.ToJsonString(), Rounds = 1 };
+    }
+
     /// <summary>The same job with boosted trees of depth 3, as many as its rounds complete.</summary>
     public KillJob WithTrees(string name)
     {

@@ -1,5 +1,9 @@
 using System.Diagnostics;
+using FlameEdge.Data.Vibration;
+using FlameEdge.Models;
+using FlameEdge.Onnx;
 using FlameEdge.Rounds;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Kill;
@@ -58,6 +62,27 @@ public class ModeKillTests
         );
 
         await mode.RequireAsync(fleet);
+    }
+
+    [Fact]
+    [Trait("kill", "short")]
+    public async Task A_solved_layer_keeps_its_bits_when_a_worker_of_each_tier_is_killed()
+    {
+        using var folder = new TemporaryFolder();
+        using var network = new OnnxEngine().Open(new() { Kind = "mlp", Hidden = [32] }, [VibrationFeatures.Count], 4, new());
+        network.Initialize(1);
+        ((IModelExporter)network).Export(folder["net.onnx"]);
+        var job = KillJob.Tree().WithSolvedLayer("kill-solved", folder["net.onnx"]);
+        await using var broker = await Mosquitto.StartAsync();
+        await using var fleet = new FleetOfProcesses(job, broker.Port);
+
+        await KillCycle.AtPointsAsync(
+            fleet,
+            [("trainer_1", ["trained:1"]), ("middle_1", ["middle-aggregated:1"]), (KillJob.Aggregator, ["round-aggregated:1"])]
+        );
+
+        Undisturbed.RequireSame(await Undisturbed.Of(job), fleet);
+        Assert.InRange(fleet.Result.Rounds[^1].Accuracy ?? 0, 0.5, 1); // The network is random, and guessing gives 0.25.
     }
 
     /// <summary>Who decides and who stands between: each dies once, and every round still counts each trainer at most once.</summary>
