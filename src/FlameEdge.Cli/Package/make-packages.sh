@@ -27,6 +27,7 @@ publish() {
   mv "$lib"/{LICENSE,THIRD-PARTY-NOTICES.txt,flame-edge-controller.service} "$doc"
   mv "$lib/flame-edge-watch.service" "$work/unit"
   { printf '\n\n==== DejaVu Sans ====\n\n' && cat "$here/../Plots/Fonts/LICENSE"; } >>"$doc/THIRD-PARTY-NOTICES.txt"
+  { printf '\n\n==== ResNet-18 ====\n\n' && cat "$here/Network/NOTICE.txt"; } >>"$doc/THIRD-PARTY-NOTICES.txt"
   gzip -9n <"$here/flame-edge.1" >"$root/usr/share/man/man1/flame-edge.1.gz"
   # Only plots with right-to-left text would load HarfBuzz.
   rm -f "$lib"/{libHarfBuzzSharp.so,flame-edge-agent,*.dbg}
