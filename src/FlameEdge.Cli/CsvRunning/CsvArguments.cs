@@ -127,13 +127,24 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             throw new TopologyException("--mean and --deviation belong to --model; give both, with one value for each channel or column");
         }
 
+        var made = Make(format, request, settings, folder, parsed.InvocationConfiguration.Error, cancellationToken);
+        made.BeforeSolving = () =>
+            Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
+        return made;
+    }
+
+    private MadeJob Make(
+        string? format,
+        CsvRequest request,
+        GivenSettings settings,
+        string? folder,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
+    {
         if (format is not null)
         {
-            return new SampleJobMaker(format, request, settings, parsed.InvocationConfiguration.Error).Make(
-                kinds,
-                folder,
-                cancellationToken
-            );
+            return new SampleJobMaker(format, request, settings, error).Make(kinds, folder, cancellationToken);
         }
 
         if (request.Predict == "input")
@@ -143,8 +154,10 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             );
         }
 
-        var maker = new CsvJobMaker(request, settings, parsed.InvocationConfiguration.Error);
-        return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
+        var maker = new CsvJobMaker(request, settings, error);
+        return string.IsNullOrWhiteSpace(request.Label)
+            ? throw maker.ListColumns(cancellationToken)
+            : maker.Make(kinds, folder, cancellationToken);
     }
 
     // The parser takes every unknown word for a file, even a mistyped option. If there is only one word, the job reader reports it.

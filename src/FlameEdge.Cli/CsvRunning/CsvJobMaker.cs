@@ -67,7 +67,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         job = request.IsCanoe ? CanoeJobMaker.WithSites(job) : job;
         List<string> lines = [.. choice.Lines];
         job = forecast.Fit(job, lines, cancellationToken);
-        job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, lines);
+        job = PretrainedNetwork.Fit(job, request, settings, kinds, lines);
         var tree = settings.TreeOf(job);
         lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);

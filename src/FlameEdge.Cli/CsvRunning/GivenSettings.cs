@@ -25,9 +25,8 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <summary>The job with the settings; null if it is not valid.</summary>
     public JobSpec? TryRead(CsvJob job, KindCatalog kinds)
     {
-        var tree = job.Tree();
         var problems = new SpecProblems();
-        SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        var tree = Applied(job, problems);
         return problems.IsEmpty ? JobReader.Read(tree, Directory.GetCurrentDirectory(), [], programs: null, kinds, problems) : null;
     }
 
@@ -35,9 +34,8 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <exception cref="TopologyException">A <c>--set</c> names a key that the job does not have.</exception>
     public SpecMapping TreeOf(CsvJob job)
     {
-        var tree = job.Tree();
         var problems = new SpecProblems();
-        SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        var tree = Applied(job, problems);
 
         // A job that only scores its file must not give it a scale that the user has not named.
         return job.Model is { Kind: "onnx", IsOnlyScored: false } && HasNoRounds(tree)
@@ -65,6 +63,19 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <summary>True if the settings ask for <c>rounds.count: 0</c>.</summary>
     public bool OnlyScores(IReadOnlyList<string> paths) =>
         HasNoRounds(TreeOf(new(paths, string.Empty, new() { Kind = ModelSpec.TreesKind })));
+
+    // The defaults of training and rounds depend on the last layer, which a setting may choose.
+    private SpecMapping Applied(CsvJob job, SpecProblems problems)
+    {
+        var tree = job.Tree();
+        SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        return
+            problems.IsEmpty
+            && (tree["model"] as SpecMapping)?["lastLayer"] is SpecScalar { Text: LastLayers.Solved or LastLayers.Scaled } chosen
+            && chosen.Text != job.Model.LastLayer
+            ? Applied(PretrainedNetwork.WithLastLayer(job, chosen.Text), problems)
+            : tree;
+    }
 
     private static bool HasNoRounds(SpecMapping tree) =>
         (tree["rounds"] as SpecMapping)?["count"] is SpecScalar count

@@ -19,6 +19,7 @@ namespace FlameEdge.Cli.CsvRunning;
 internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folder, IReadOnlyList<string> decisions) : IMadeJob
 {
     private const string Predictor = "predictor.onnx";
+    private const string LastLayer = "lastLayer:";
 
     // Longer jobs are shortened on the screen. Only a long list of files makes a job that long.
     private const int ShownLines = 40;
@@ -39,6 +40,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Makes the job of releases that ignored the description in the model file; null if it has none.</summary>
     public Func<MadeJob>? Undescribed { get; init; }
 
+    /// <summary>Makes the job of releases that had no key <c>lastLayer</c>.</summary>
+    public Func<MadeJob>? BeforeSolving { get; set; }
+
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
 
@@ -55,6 +59,8 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     public IMadeJob ForResume() =>
         SavedJob.Read(Folder) switch
         {
+            { } saved when Has(saved, LastLayer) => this,
+            not null when BeforeSolving is { } make && Has(_text, LastLayer) => make().ForResume(),
             { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),
             { } saved when !Marks.Any(mark => Has(saved, mark)) => Former?.ForResume() ?? this,
             _ => this,
@@ -87,6 +93,11 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <inheritdoc/>
     public void Save(TextWriter output)
     {
+        if ((tree["model"] as SpecMapping)?["path"] is SpecScalar { Text: OwnNetwork.FileName })
+        {
+            OwnNetwork.OfTool.CopyTo(Folder);
+        }
+
         _file = SavedJob.Write(Folder, _text, output);
         foreach (var line in decisions)
         {

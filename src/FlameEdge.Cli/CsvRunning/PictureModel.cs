@@ -85,6 +85,7 @@ internal static class PictureModel
         return job with { HasLongRounds = pictures >= NetworkFrom };
     }
 
-    private static bool IsOfNetworks(string key) =>
+    /// <summary>True for the key of a setting that only a model with gradient steps takes.</summary>
+    public static bool IsOfNetworks(string key) =>
         s_ofNetworks.Any(name => $".{key}.".Contains($".{name}.", StringComparison.Ordinal)) || key == "rounds";
 }

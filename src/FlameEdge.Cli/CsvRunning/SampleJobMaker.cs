@@ -55,7 +55,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             job = format == SampleFormats.Pictures ? WithPictures(job, sites, kinds, decisions) : job;
         }
 
-        job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, decisions);
+        job = PretrainedNetwork.Fit(job, request, settings, kinds, decisions);
         var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
         if (request.IsCanoe)
         {
@@ -80,7 +80,12 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         List<PartFolders> parts = [.. sites.Folders.Select(static site => new PartFolders(site))];
         decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
         job = job with { Paths = [.. parts.Select(static site => site.Learned)] };
-        job = format == SampleFormats.Pictures ? PictureModel.ChooseAutoencoder(job, settings, decisions) : job;
+        if (format == SampleFormats.Pictures)
+        {
+            var pictures = SiteFolders.Of(job.Paths, format, hasClasses: false)?.FileCount ?? 0;
+            job = OnNetwork(job, pictures, kinds, decisions) ?? PictureModel.ChooseAutoencoder(job, settings, decisions);
+        }
+
         var divided = DeviceFiles.Of(job.Paths).Devices.Where((_, site) => parts[site].IsDivided);
         return new(settings.TreeOf(job), kinds, whole.Folder, decisions)
         {
@@ -140,8 +145,11 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
         return job.PredictsInput ? job
             : request.IsCanoe ? PictureModel.ChooseForSites(job, settings, decisions)
-            : PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
+            : OnNetwork(job, sites.FileCount, kinds, decisions) ?? PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
     }
+
+    private CsvJob? OnNetwork(CsvJob job, long pictures, KindCatalog kinds, List<string> decisions) =>
+        request.IsBeforeSolving ? null : new NetworkChoice(OwnNetwork.OfTool, settings, kinds).Choose(job, pictures, decisions);
 
     // An ending that is not read counts too, so that the error says how to convert the files.
     private static string? FormatOfFile(string path) => SampleFormats.OfFile(path) ?? SampleFormats.OfUnread(path)?.Format;

@@ -24,6 +24,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     // A single layer on fixed features takes larger steps.
     private const string LastLayerLearningRate = "0.02";
 
+    // The features of a scaled layer have the deviation 1 in each row, so a step changes its outputs much.
+    private const string ScaledLearningRate = "0.002";
+
     /// <summary>The job's title.</summary>
     public string Title { get; init; } = $"learn {Label}";
 
@@ -90,6 +93,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The deviation for each value of <see cref="Mean"/>.</summary>
     public IReadOnlyList<string> Deviation { get; init; } = [];
 
+    /// <summary>True if the model takes the values as they are read, unless <see cref="Mean"/> is given.</summary>
+    public bool KeepsScale { get; init; }
+
     /// <summary>The settings of a Canoe job, which has a site for each file; null for a federated job.</summary>
     public CsvSites? Sites { get; init; }
 
@@ -114,7 +120,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
         var entry = Entry(files);
         ChangeEntry?.Invoke(entry);
         var learningRate =
-            Model.NewLastLayer == true ? LastLayerLearningRate
+            Model.LastLayer == LastLayers.Scaled ? ScaledLearningRate
+            : Model.NewLastLayer == true ? LastLayerLearningRate
             : IsDeep ? DeepLearningRate
             : Model.Kind is "softmax" or "linear" ? "0.5"
             : "0.1";
@@ -133,8 +140,12 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             (
                 "training",
                 Sites is not null ? Map(("batchSize", Number(Sites.BatchRows)))
-                : Model.IsTrees || Model.IsOnlyScored ? null
-                : Map(("optimizer", IsDeep ? Text("adam") : null), ("learningRate", Text(learningRate)), ("epochs", Text("2")))
+                : Model.IsTrees || Model.IsOnlyScored || Model.IsSolved ? null
+                : Map(
+                    ("optimizer", IsDeep || Model.LastLayer is not null ? Text("adam") : null),
+                    ("learningRate", Text(learningRate)),
+                    ("epochs", Text("2"))
+                )
             ),
             Sites is null ? ("rounds", RoundsNode()) : ("canoe", CanoeNode(Sites))
         );
@@ -142,7 +153,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     private SpecMapping? RoundsNode() =>
         Model.IsOnlyScored ? Map(("count", Number(0)))
-        : Model.IsTrees && EarlyStop is null ? null
+        : Model.IsSolved || (Model.IsTrees && EarlyStop is null) ? null
         : Map(
             ("count", Model.IsTrees ? null : Number(Rounds)),
             (EarlyStopKey.Name, Number(EarlyStop)),
@@ -207,7 +218,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     private SpecNode? Standardize() =>
         Mean.Count > 0 ? Map(("mean", List(Mean.Select(Text))), ("deviation", List(Deviation.Select(Text))))
-        : Model.IsTrees || Model.IsOnlyScored ? null
+        : Model.IsTrees || Model.IsOnlyScored || KeepsScale ? null
         : Text("pooled");
 
     private SpecNode? Devices(DeviceFiles files) =>
@@ -228,6 +239,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("module", Text(Model.Module)),
             ("freeze", List(Model.Freeze.Select(Text))),
             ("newLastLayer", Model.NewLastLayer == true ? Text("true") : null),
+            ("lastLayer", Text(Model.LastLayer)),
             ("trainLast", Number(Model.TrainLast)),
             ("trainingMode", Model.TrainingMode is { } isOn ? Verbatim(isOn ? "true" : "false") : null)
         );

@@ -195,7 +195,7 @@ public sealed class CanoeCommandTests : IDisposable
 
         await _runs.RunAsync([.. files, "--label", "state", "--model", first]);
 
-        Assert.Contains("newLastLayer: true", _runs.SavedJob, StringComparison.Ordinal);
+        Assert.Contains("lastLayer: scaled", _runs.SavedJob, StringComparison.Ordinal);
         Assert.Contains("cold from site_0", _runs.LoansOf(1));
     }
 

@@ -96,7 +96,7 @@ public sealed class FolderRunTests : IDisposable
         var run = await _sites.RunAsync(_sites.Pictures("site-1", 40), "--model", network, "--mean", "0.5", "--deviation", "0.25");
 
         Assert.Contains("net.onnx has no last layer for 2 classes", run.Output, StringComparison.Ordinal);
-        Assert.Matches(@"(?s)mean: \[0.5\].*deviation: \[0.25\].*newLastLayer: true.*trainLast: 1", _sites.SavedJob);
+        Assert.Matches(@"(?s)mean: \[0.5\].*deviation: \[0.25\].*lastLayer: scaled.*trainLast: 1", _sites.SavedJob);
         Assert.Contains("deadline: 1h", _sites.SavedJob, StringComparison.Ordinal);
         Assert.Contains("accuracy 1.0000", (await _sites.PredictAsync(_sites.Pictures("new", 10))).Error, StringComparison.Ordinal);
     }

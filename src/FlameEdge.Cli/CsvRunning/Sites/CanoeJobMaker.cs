@@ -69,7 +69,7 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
             );
         }
 
-        var sites = survey.Settings(job.Model.NewLastLayer == true ? [] : request.Model?.Described?.Description.Classes ?? []);
+        var sites = survey.Settings(job.Model.RenewsLastLayer ? [] : request.Model?.Described?.Description.Classes ?? []);
         lines.AddRange(survey.Lines(sites));
         return (treeOf(job with { Sites = sites }), [.. survey.Doubts]);
     }
