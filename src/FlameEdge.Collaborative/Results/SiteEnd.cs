@@ -19,6 +19,9 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
     /// <summary>What the site has borrowed.</summary>
     public LoanBook Book { get; } = new(context.State, context.Worker.Id, site, source.Classes);
 
+    // All classes have changed then, so many stored rows are outdated.
+    private bool HasWholeModel => site is Site && context.Job.Canoe.Stream is null && Book.Loans.Any(static loan => loan.WholeModel);
+
     private DatasetSpec? Dataset => isOfDataset && context.Worker.Dataset is { } id ? context.Job.Datasets[id] : null;
 
     private DataDescription? Description =>
@@ -34,6 +37,11 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
     /// <summary>Computes the site's last layer, and keeps the learned one if that is clearly better on held-out rows.</summary>
     public async Task FinishAsync(Site own, CancellationToken cancellationToken)
     {
+        if (HasWholeModel)
+        {
+            return;
+        }
+
         await context.Compute.RunAsync(1, own.Finish, cancellationToken);
         _contest = Dataset is { } rows
             ? await new FinalScoring(context, site, source).CompareLayersAsync(own, rows, cancellationToken)
@@ -89,7 +97,8 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
     private IEnumerable<Loan> EarlyLoans() => Book.Loans.Select(loan => site is Site { Final: not null } ? loan with { InUse = [] } : loan);
 
     private string? LayerLine() =>
-        _contest is { IsLearnedBetter: true, Learned: var learned, Computed: var computed }
+        HasWholeModel ? "computes no last layer, because it has borrowed a whole model and its stored rows may be outdated"
+        : _contest is { IsLearnedBetter: true, Learned: var learned, Computed: var computed }
             ? "keeps its learned last layer, which is clearly better on its held-out rows: "
                 + FormattableString.Invariant($"a mean recall of {learned:0.00}, against {computed:0.00} with a computed one")
         : site is Site { Final.Layer: null, KnownClasses: > 0 }

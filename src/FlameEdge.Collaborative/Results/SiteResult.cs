@@ -17,7 +17,7 @@ internal sealed record SiteResult(ISite Site, IReadOnlyList<int> SampleShape, Da
 /// <param name="Lacks">The classes of which the site has neither a row nor help.</param>
 internal sealed record SiteSummary(long Batches, FinalScore? Score, IReadOnlyList<Loan> Borrowed, IReadOnlyList<string> Lacks)
 {
-    /// <summary><c>computed</c> or <c>learned</c>; null for a site that predicts a number, or plays a stored stream.</summary>
+    /// <summary><c>computed</c> or <c>learned</c>; null for a site that answers as during its stream.</summary>
     public string? LastLayer { get; init; }
 
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, ResultsJson.Default.SiteSummary);

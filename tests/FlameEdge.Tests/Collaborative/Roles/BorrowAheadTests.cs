@@ -95,6 +95,19 @@ public class BorrowAheadTests
         Assert.Contains("its model lacks c2", denied, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_site_with_a_borrowed_whole_model_keeps_it_and_still_borrows_ahead()
+    {
+        var state = new MemoryStateStore();
+        var loans = """{ "loans": [{ "from": "site_1", "classes": [], "inUse": [], "wholeModel": true }], "unused": [] }"""u8.ToArray();
+        await state.CommitAsync([new("loans", "site_0", loans)], TestContext.Current.CancellationToken);
+
+        var lines = await LinesAsync(Job(2, hasDirectory: true), state);
+
+        Assert.Single(lines.Split('\n'), static line => line.Contains("computes no last layer", StringComparison.Ordinal));
+        Assert.Contains(Loan, lines, StringComparison.Ordinal);
+    }
+
     private static bool IsUsed(CanoeEvent happened) => happened is { Ahead: true, Accepted: true };
 
     private static string[] With(bool hasDirectory, string site) => hasDirectory ? [site, "directory_0"] : [site];
