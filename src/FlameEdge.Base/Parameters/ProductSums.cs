@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics;
 
 namespace FlameEdge.Parameters;
@@ -18,13 +19,33 @@ internal static class ProductSums
     public static void Add<T>(ReadOnlySpan<T> values, int rows, Span<double> sums)
         where T : struct, IFloatingPointIeee754<T>
     {
-        var at = 0;
-        for (var i = 0; i < values.Length; i += rows)
+        var features = values.Length / rows;
+        var buffer = ArrayPool<T>.Shared.Rent(values.Length + (PortableProducts.Lines * features));
+        var turned = buffer.AsSpan(0, values.Length);
+        var products = buffer.AsSpan(values.Length, PortableProducts.Lines * features);
+        for (var feature = 0; feature < features; feature++)
         {
-            for (var j = 0; j <= i; j += rows)
+            for (var row = 0; row < rows; row++)
             {
-                sums[at++] += double.CreateTruncating(PortableSums.Dot(values.Slice(i, rows), values.Slice(j, rows)));
+                turned[(row * features) + feature] = values[(feature * rows) + row];
             }
         }
+
+        for (var first = 0; first < features; first += PortableProducts.Lines)
+        {
+            var end = Math.Min(features, first + PortableProducts.Lines);
+            PortableProducts.Multiply<T>(values[(first * rows)..(end * rows)], rows, turned, end, products);
+            for (var i = first; i < end; i++)
+            {
+                var line = products.Slice((i - first) * features, i + 1);
+                var totals = sums.Slice(LengthOf(i), line.Length);
+                for (var j = 0; j < line.Length; j++)
+                {
+                    totals[j] += double.CreateTruncating(line[j]);
+                }
+            }
+        }
+
+        ArrayPool<T>.Shared.Return(buffer);
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics.Tensors;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
@@ -76,24 +77,24 @@ internal sealed class UsualPatches(int channels, int places) : ISumSolver
     public float[] MapOf(ReadOnlySpan<float> patches, ReadOnlySpan<float> model)
     {
         var map = new float[places];
-        var gaps = new float[channels];
-        var white = new float[channels];
-        var whitening = model[Whitening];
-        for (var place = 0; place < places; place++)
+        var white = new float[PortableProducts.Lines * places];
+        var gaps = ArrayPool<float>.Shared.Rent(Width);
+        TensorPrimitives.Subtract(patches, model[Means], gaps);
+        for (var first = 0; first < channels; first += PortableProducts.Lines)
         {
-            for (var channel = 0; channel < channels; channel++)
+            // The whitening is zero above its diagonal, so later channels add nothing.
+            var end = Math.Min(channels, first + PortableProducts.Lines);
+            var lines = model[Whitening][(first * channels)..(end * channels)];
+            PortableProducts.Multiply<float>(lines, channels, gaps.AsSpan(0, end * places), places, white);
+            TensorPrimitives.Multiply(white, white, white);
+            for (var line = 0; line < end - first; line++)
             {
-                gaps[channel] = patches[(channel * places) + place] - model[(channel * places) + place];
+                TensorPrimitives.Add(map, white.AsSpan(line * places, places), map);
             }
-
-            for (var channel = 0; channel < channels; channel++)
-            {
-                white[channel] = PortableSums.Dot(whitening.Slice(channel * channels, channel + 1), gaps.AsSpan(0, channel + 1));
-            }
-
-            map[place] = PortableSums.SumOfSquares<float>(white) / model[Usual][place];
         }
 
+        ArrayPool<float>.Shared.Return(gaps);
+        TensorPrimitives.Divide(map, model[Usual], map);
         return map;
     }
 
