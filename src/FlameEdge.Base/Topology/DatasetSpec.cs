@@ -57,6 +57,9 @@ public sealed record DatasetSpec
     /// <summary>True if the job's model is a built-in one that takes pictures with their channels first.</summary>
     internal bool TakesPlanes { get; init; }
 
+    /// <summary>True if the job's last layer is solved from sums, so that it reads each row once.</summary>
+    internal bool IsSolved { get; init; }
+
     /// <summary>
     /// The share of each class's rows that is held out to score models on the agent; 0 for none. They are the last rows in each file.
     /// </summary>
@@ -115,6 +118,7 @@ public sealed record DatasetSpec
             ModelInputs = asked.ModelInputs,
             ModelSample = asked.ModelSample,
             TakesPlanes = asked.TakesPlanes,
+            IsSolved = asked.IsSolved,
         };
 
     /// <summary>Returns a copy in which the given folder controls access to all files.</summary>
@@ -240,6 +244,9 @@ public sealed record SourceSpec
 
     /// <inheritdoc cref="DatasetSpec.ModelSample"/>
     internal IReadOnlyList<int>? ModelSample { get; init; }
+
+    /// <summary>The most bytes of pixels that stay in memory; null for all. If there are more, each is decoded when it is read.</summary>
+    internal long? MaxPixelBytes { get; init; }
 
     /// <summary>True if the rows are the texture of pictures.</summary>
     internal bool IsTexture => Own is null && Format == SampleFormats.Pictures && Features is [{ Column: Texture, Kind: "value" }];

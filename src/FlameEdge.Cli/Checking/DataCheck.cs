@@ -41,7 +41,7 @@ internal sealed class DataCheck
             .Prepend(plan.Job.Evaluation)
             .OfType<DatasetId>()
             .Distinct()
-            .Select(id => plan.Job.Datasets[id] with { ModelSample = sample, TakesPlanes = plan.Job.Model is { TakesPlanes: true } })
+            .Select(id => ModelSamples.For(plan.Job.Datasets[id], plan.Job.Model, sample))
             .ToList();
         var hasDeviceFiles = used.Any(dataset => dataset.Agent is not null && FilesOf(dataset).Any(Path.Exists));
         foreach (var dataset in used)

@@ -5,27 +5,36 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Passes the size of the model's input to the datasets, so that pictures are resized to it.</summary>
-internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample, bool takesPlanes) : IDescribedDatasets
+internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample, ModelSpec? model) : IDescribedDatasets
 {
     /// <summary>The sizes of one sample of a job's model, found on demand.</summary>
     public static Lazy<IReadOnlyList<int>?> Of(JobSpec job, IEnumerable<IEngine> engines) =>
         new(() => job.Model is { } model ? model.Input ?? engines.OfType<IModelInputs>().FirstOrDefault()?.SampleOf(model) : null);
 
+    /// <summary>A dataset as this model reads it.</summary>
+    public static DatasetSpec For(DatasetSpec dataset, ModelSpec? model, Lazy<IReadOnlyList<int>?> sample) =>
+        dataset with
+        {
+            ModelSample = sample,
+            TakesPlanes = model is { TakesPlanes: true },
+            IsSolved = model is { IsSolved: true },
+        };
+
     /// <summary>The setup's datasets, for its model; null if it has none, or if a user's own loop reads them.</summary>
     public static IDescribedDatasets? Of(JobSetup setup) =>
         setup is { Datasets: { } datasets, Plan.Job.Model: not { ReadsOwnRows: true } }
-            ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model is { TakesPlanes: true })
+            ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model)
             : null;
 
     /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        datasets.SurveyAsync(dataset with { ModelSample = sample, TakesPlanes = takesPlanes }, cancellationToken);
+        datasets.SurveyAsync(For(dataset, model, sample), cancellationToken);
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        datasets.LoadAsync(dataset with { ModelSample = sample, TakesPlanes = takesPlanes }, description, cancellationToken);
+        datasets.LoadAsync(For(dataset, model, sample), description, cancellationToken);
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
-        datasets.CompleteAsync(dataset, description, cancellationToken);
+        datasets.CompleteAsync(dataset with { IsSolved = model is { IsSolved: true } }, description, cancellationToken);
 }

@@ -196,7 +196,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private ChosenRows Open(DatasetSpec dataset, DataDescription? description = null)
     {
-        var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
+        var source = ReadFor(dataset, dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"));
         var sized = (source.Format, description) switch
         {
             (SampleFormats.Pictures, null) => source with { ModelSample = dataset.ModelSample?.Value },
@@ -211,6 +211,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
         return ChosenRows.Of(dataset, table);
     }
+
+    private static SourceSpec ReadFor(DatasetSpec dataset, SourceSpec source) =>
+        dataset.IsSolved ? source with { MaxPixelBytes = 0 } : source;
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
@@ -307,7 +310,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                     : Pool([
                         .. pool.Select(source =>
                             _sources
-                                .Open(SampleSources.ReadBy(source, description) with { HasFormerRules = isFormer }, cuts)
+                                .Open(SampleSources.ReadBy(ReadFor(dataset, source), description) with { HasFormerRules = isFormer }, cuts)
                                 .By(description)
                         ),
                     ]),

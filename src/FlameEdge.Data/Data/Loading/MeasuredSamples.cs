@@ -11,6 +11,9 @@ namespace FlameEdge.Data.Loading;
 /// <summary>Arrays, pictures or recordings as input for a learned model. They are resized and cut as in the model's job.</summary>
 internal sealed class MeasuredSamples : IMeasuredRows
 {
+    // A prediction reads each picture once. Only a small folder stays in memory, which saves a second decoding.
+    private const long MaxPixelBytes = 16 << 20;
+
     private readonly SampleSet _samples;
     private readonly RowTable _table;
 
@@ -118,6 +121,7 @@ internal sealed class MeasuredSamples : IMeasuredRows
             Paths = [path],
             Folder = DataFolder.Everywhere,
             ModelSample = description.SampleShape,
+            MaxPixelBytes = MaxPixelBytes,
             Bits = description.Bits,
             HasFormerSamples = description.SampleRules == SampleRules.Former,
         };

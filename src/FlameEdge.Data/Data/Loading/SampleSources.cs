@@ -65,9 +65,11 @@ internal static class SampleSources
             static shape => sizeof(int) * shape.Length
         );
         var form = new PictureForm(shape, source.Bits, source.HasFormerSamples);
-        return ($"{folder.Stamp} {form.Key} {source.IsTexture}", () =>
-            source.IsTexture ? Textures.Read(source.Folder, folder, form, use) : Pictures.Read(source.Folder, folder, form, use)
-        );
+        var staysInFiles = folder.Files.Count * form.Bytes > source.MaxPixelBytes;
+        return ($"{folder.Stamp} {form.Key} {source.IsTexture} {staysInFiles}", () => source.IsTexture
+                ? Textures.Read(source.Folder, folder, form, use)
+            : staysInFiles ? Pictures.InFiles(source.Folder, folder, form, use)
+            : Pictures.Read(source.Folder, folder, form, use));
     }
 
     private static void Check(SourceSpec source)

@@ -20,6 +20,19 @@ internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, l
         SampleUse use,
         long bytesEach,
         Func<byte[], T> keep
+    ) => Of(within, folder, form, use, bytesEach, (path, stream) => keep(PictureFile.Read(path, stream, form)));
+
+    /// <summary>Reads all pictures. A damaged one is left out with a warning.</summary>
+    /// <param name="bytesEach">The memory of what <paramref name="read"/> returns.</param>
+    /// <param name="read">Takes a file and its path. It throws <see cref="InvalidDataException"/> for a damaged one.</param>
+    /// <exception cref="DatasetException">No picture is left, one is beyond a limit, or they do not fit the memory.</exception>
+    public static DecodedPictures<T> Of(
+        DataFolder within,
+        ClassFolder folder,
+        PictureForm form,
+        SampleUse use,
+        long bytesEach,
+        Func<string, FileStream, T> read
     )
     {
         var left = new LeftFiles(folder.Name);
@@ -30,10 +43,10 @@ internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, l
         List<T> kept = [];
         foreach (var file in usable)
         {
-            if (left.Read(within, file, stream => PictureFile.Read(file.Path, stream, form)) is { } picture)
+            if (left.Read(within, file, stream => Tuple.Create(read(file.Path, stream))) is { } picture)
             {
                 files.Add(file);
-                kept.Add(keep(picture));
+                kept.Add(picture.Item1);
             }
         }
 

@@ -6,6 +6,9 @@ namespace FlameEdge.Data.Samples;
 /// <param name="HasFormerEdges">True to shrink by <see cref="Models.Description.SampleRules.Former"/>.</param>
 internal sealed record PictureForm(IReadOnlyList<int> Shape, int? Bits = null, bool HasFormerEdges = false)
 {
+    /// <summary>The bytes of one picture.</summary>
+    public long Bytes => (long)Shape[0] * Shape[1] * Shape[2];
+
     /// <summary>A cache key.</summary>
     public string Key => $"{string.Join(' ', Shape)} {Bits} {HasFormerEdges}";
 }

@@ -6,7 +6,9 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Data.Samples;
 
 /// <summary>The pictures of folders as bytes, all of one size: [channels, height, width].</summary>
-internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : SampleSet
+/// <param name="pixelsOf">The bytes of a picture.</param>
+/// <param name="sketchOf">Its sketch for <see cref="NearCopies"/>.</param>
+internal sealed class Pictures(List<ClassFile> files, Func<int, byte[]> pixelsOf, Func<int, float[]?> sketchOf) : SampleSet
 {
     /// <inheritdoc/>
     public override double Unit => 1.0 / byte.MaxValue;
@@ -36,34 +38,43 @@ internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : Sam
     /// <exception cref="DatasetException">No picture is left, one is beyond a limit, or they do not fit the memory.</exception>
     public static Pictures Read(DataFolder within, ClassFolder folder, PictureForm form, SampleUse use)
     {
-        var read = DecodedPictures<byte[]>.Of(
+        var read = DecodedPictures<byte[]>.Of(within, folder, form, use, form.Bytes, static bytes => bytes);
+        return Of(
+            read,
+            folder,
+            form,
+            use,
+            static pixels => pixels,
+            pixels => NearCopies.SketchOf<byte>(pixels, form.Shape[1], form.Shape[2])
+        );
+    }
+
+    /// <summary>Checks all pictures, and decodes each again when it is read. A damaged one is left out with a warning.</summary>
+    /// <inheritdoc cref="Read(DataFolder, ClassFolder, PictureForm, SampleUse)" path="/exception"/>
+    public static Pictures InFiles(DataFolder within, ClassFolder folder, PictureForm form, SampleUse use)
+    {
+        var hasSketch = use == SampleUse.Labelled;
+        var read = DecodedPictures<CheckedPicture>.Of(
             within,
             folder,
             form,
             use,
-            (long)form.Shape[0] * form.Shape[1] * form.Shape[2],
-            static bytes => bytes
+            hasSketch ? sizeof(float) * NearCopies.SketchValues : 0,
+            (path, stream) => CheckedPicture.Of(path, stream, form, hasSketch)
         );
-        return new(read.Files, read.Kept)
-        {
-            Shape = form.Shape,
-            Labels = ClassFolder.LabelsOf(read.Files, use),
-            Bytes = read.Bytes,
-            Warnings = read.Warnings,
-            Concerns = folder.ConcernsOf(read.Files),
-        };
+        return Of(read, folder, form, use, picture => picture.Decode(within, form), static picture => picture.Sketch);
     }
 
     /// <inheritdoc/>
     public override ClassFile FileOf(int sample) => files[sample];
 
     /// <inheritdoc/>
-    public override float[] SketchOf(int sample) => NearCopies.SketchOf<byte>(pixels[sample], Shape[1], Shape[2]);
+    public override float[]? SketchOf(int sample) => sketchOf(sample);
 
     /// <inheritdoc/>
     public override void Read(int sample, double scale, Span<double> values)
     {
-        TensorPrimitives.ConvertChecked<byte, double>(pixels[sample], values);
+        TensorPrimitives.ConvertChecked<byte, double>(pixelsOf(sample), values);
         TensorPrimitives.Multiply(values, scale, values);
     }
 
@@ -80,9 +91,10 @@ internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : Sam
         var counts = new long[Shape[0], byte.MaxValue + 1];
         foreach (var sample in samples)
         {
+            var pixels = pixelsOf(sample);
             for (var channel = 0; channel < Shape[0]; channel++)
             {
-                foreach (var level in pixels[sample].AsSpan(channel * ValuesPerScale, ValuesPerScale))
+                foreach (var level in pixels.AsSpan(channel * ValuesPerScale, ValuesPerScale))
                 {
                     counts[channel, level]++;
                 }
@@ -103,4 +115,21 @@ internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : Sam
 
         return moments;
     }
+
+    private static Pictures Of<T>(
+        DecodedPictures<T> read,
+        ClassFolder folder,
+        PictureForm form,
+        SampleUse use,
+        Func<T, byte[]> pixelsOf,
+        Func<T, float[]?> sketchOf
+    ) =>
+        new(read.Files, sample => pixelsOf(read.Kept[sample]), sample => sketchOf(read.Kept[sample]))
+        {
+            Shape = form.Shape,
+            Labels = ClassFolder.LabelsOf(read.Files, use),
+            Bytes = read.Bytes,
+            Warnings = read.Warnings,
+            Concerns = folder.ConcernsOf(read.Files),
+        };
 }

@@ -322,6 +322,15 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private TelemetrySource Fitting(DatasetSpec dataset)
     {
         var source = Find(dataset.Id) ?? throw Unknown(dataset);
+        if (dataset.IsSolved && source.Settings.IsMedia)
+        {
+            throw new DatasetException(
+                $"dataset '{dataset.Id}' comes from cameras or microphones, and the agent stores neither pictures nor sound. "
+                    + $"So lastLayer: {LastLayers.Solved} cannot learn from it: name folders of such files under 'path', "
+                    + $"or learn trees with 'flame-edge learn {dataset.Id} --shared'"
+            );
+        }
+
         if (dataset.PredictsNumbers == source.Settings.LearnsNumbers)
         {
             return source;

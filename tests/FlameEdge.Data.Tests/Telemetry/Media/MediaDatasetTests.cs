@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -101,6 +102,16 @@ public sealed class MediaDatasetTests : IAsyncDisposable
         var report = await (await CollectAsync("images", [.. frames])).SurveyAsync(s_onBoard, Token);
 
         Assert.Equal((8, copies), (report?.Concerns?.Scored?.Compared, report?.Concerns?.Scored?.Copies));
+    }
+
+    [Fact]
+    public async Task A_solved_job_is_refused_at_once_because_no_picture_is_stored()
+    {
+        var datasets = await CollectAsync("images", []);
+
+        var refusal = await Assert.ThrowsAsync<DatasetException>(() => datasets.SurveyAsync(s_onBoard with { IsSolved = true }, Token));
+
+        Assert.Contains("lastLayer: solved cannot learn from it: name folders", refusal.Message, StringComparison.Ordinal);
     }
 
     private async Task<TelemetryDatasets> CollectAsync(string format, List<(string Class, byte[] Content)> files)
