@@ -43,5 +43,12 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
         {
             throw new ModelMismatchException($"the model file '{name}' cannot be read: {error.Message.TrimEnd('.')}", error);
         }
+        catch (OutOfMemoryException error)
+        {
+            throw new ModelMismatchException(
+                $"the model file '{name}' does not fit the memory; use a smaller model or a larger gateway",
+                error
+            );
+        }
     }
 }

@@ -23,6 +23,12 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
             return $"it does not know the class '{gone}'";
         }
 
+        // Such a model can be compared only on the messages that it has seen.
+        if (tried is IMediaClassifier { TakesRows: false })
+        {
+            return FaultOnRecent([.. windows.Where(static window => window.Classes is not null)], []);
+        }
+
         var judged = AnswersTo(heldAside);
         List<Answer> labelled = [.. judged, .. AnswersTo(learned)];
         Compared = labelled.Count(static answer => answer.Old is not null);

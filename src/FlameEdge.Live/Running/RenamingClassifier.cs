@@ -12,6 +12,8 @@ internal sealed class RenamingClassifier(IWindowClassifier model, MonitorRules t
 
     public bool NeedsScale => model.NeedsScale;
 
+    public bool TakesRows => model is not IMediaClassifier { TakesRows: false };
+
     public static IWindowClassifier Of(IWindowClassifier model, MonitorRules terms) =>
         model is INumberModel ? model : new RenamingClassifier(model, terms);
 
