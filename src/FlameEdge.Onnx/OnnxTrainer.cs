@@ -22,7 +22,7 @@ namespace FlameEdge.Onnx;
 /// Parameters lie in one contiguous buffer that the runtime reads and writes in place; training allocates nothing that grows with
 /// the model. The same seed, parameters, data and thread count give the same bits on the same machine.
 /// </remarks>
-public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection, ISummingTrainer
+public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection, ISummingTrainer, IOnnxNetwork
 {
     private const string LabelsName = "labels";
 
@@ -195,6 +195,12 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         using var file = File.Create(path);
         model.WriteTo(file);
     }
+
+    /// <inheritdoc/>
+    ModelProto IOnnxNetwork.Exported() => SlicedCopies.Join(Exported());
+
+    /// <inheritdoc/>
+    ModelProto IOnnxNetwork.Exported(ReadOnlySpan<float> values) => SlicedCopies.Join(Exported(values));
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>
     internal byte[] Export() => SlicedCopies.Join(Exported()).ToByteArray();

@@ -69,8 +69,9 @@ internal sealed class PlannedMemory
             {
                 var (estimate, batchSize) = _roles[worker.Role];
                 var fitting = batchSize is null ? 0 : estimate.BatchWithin(available);
+                var freeze = _job.Model is { IsSolved: true } ? "" : ", model.freeze";
                 yield return $"{worker.Id} needs about {Of(worker.Role) / Megabyte:N0} MB, but {agent} has {available / Megabyte:N0} MB; "
-                    + (fitting > 0 ? $"training.batchSize: {fitting} fits" : "use a smaller network, model.freeze or a larger gateway");
+                    + (fitting > 0 ? $"training.batchSize: {fitting} fits" : $"use a smaller network{freeze} or a larger gateway");
             }
         }
     }

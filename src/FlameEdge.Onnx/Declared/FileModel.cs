@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
@@ -16,8 +15,6 @@ namespace FlameEdge.Onnx.Declared;
 /// </summary>
 internal static class FileModel
 {
-    private const int LargeBytes = 16 << 20;
-
     /// <summary>Opens the file that <paramref name="spec"/> names.</summary>
     /// <exception cref="ModelMismatchException">
     /// The file cannot be understood, or is not a classifier for such samples. The message gives the reason.
@@ -66,14 +63,7 @@ internal static class FileModel
         }
 
         StateOutputs(graph);
-        if (graph.Model.CalculateSize() > LargeBytes)
-        {
-            SharedWeights.Share(graph.Graph);
-
-            // Reading has left copies of the file, whose memory the larger buffers of training cannot use.
-            HeapRoom.GiveBack();
-        }
-
+        SharedWeights.ShareIfLarge(graph.Model);
         return new ClassifierModel(graph, input.Name, layout.Shape, logits, trainables, Starts.Stored(graph))
         {
             Notice = doubts,

@@ -1,3 +1,4 @@
+using FlameEdge.Files;
 using FlameEdge.Onnx.Format;
 using Google.Protobuf;
 
@@ -6,8 +7,21 @@ namespace FlameEdge.Onnx.Declared;
 /// <summary>Keeps the stored tensors of a file once in memory, however many workers of this process open it. Thread-safe.</summary>
 internal static class SharedWeights
 {
+    // Below this size, the copies of a file are not worth a collection.
+    private const int LargeBytes = 8 << 20;
+
     private static readonly Lock s_gate = new();
     private static readonly Dictionary<string, WeakReference<ByteString>> s_known = new(StringComparer.Ordinal);
+
+    /// <summary>Shares the tensors of a large file that has just been read, and frees the copies that reading has left.</summary>
+    public static void ShareIfLarge(ModelProto model)
+    {
+        if (model.CalculateSize() > LargeBytes)
+        {
+            Share(model.Graph);
+            HeapRoom.GiveBack();
+        }
+    }
 
     /// <summary>Lets each tensor use the bytes of an open model's tensor with equal name and values. Such bytes never change.</summary>
     public static void Share(GraphProto graph)

@@ -42,6 +42,7 @@ internal sealed class FrozenFront : IDisposable
         var front = new FrozenFront(new(layers, model.Graph.Name, model.SampleShape, threads), model.SampleShape, head);
         if (front.KeepsRowsApart())
         {
+            front._layers.Rest();
             return front;
         }
 

@@ -11,7 +11,6 @@ namespace FlameEdge.Onnx.Frozen;
 internal sealed class FrozenLayers(ModelProto layers, string name, IReadOnlyList<int> sampleShape, int threads) : IDisposable
 {
     private readonly RunOptions _options = new();
-    private ModelProto? _unopened = layers;
     private InferenceSession? _session;
     private float[] _converted = [];
 
@@ -21,12 +20,19 @@ internal sealed class FrozenLayers(ModelProto layers, string name, IReadOnlyList
     /// <summary>The outputs of rows.</summary>
     public float[] Run(ReadOnlyMemory<float> rows, int count)
     {
-        _session ??= Sessions.OpenBuilt(_unopened!, name, threads); // The layers are kept until their session is open.
-        _unopened = null;
+        _session ??= Sessions.OpenBuilt(layers, name, threads);
         long[] shape = [count, .. sampleShape.Select(static size => (long)size)];
         using var samples = OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, MemoryMarshal.AsMemory(rows), shape);
         using var outputs = _session.Run(_options, _session.InputNames, [samples], _session.OutputNames);
         return outputs[0].GetTensorDataAsSpan<float>().ToArray();
+    }
+
+    /// <summary>Frees the session, which holds the weights once more. The next rows open it again.</summary>
+    public void Rest()
+    {
+        _session?.Dispose();
+        _session = null;
+        _converted = [];
     }
 
     public void Dispose()

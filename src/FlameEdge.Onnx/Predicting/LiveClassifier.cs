@@ -43,11 +43,18 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <summary>Opens a job's predictor, for classes or measured values, or a classifier that the user made elsewhere.</summary>
     /// <inheritdoc cref="OpenClassifier"/>
     public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes) =>
-        OpenWith(content, name, values, classes, []);
+        OpenerWith([])(content, name, values, classes);
 
     /// <summary>Opens models as <c>Open</c> does, and also the files of modules that one of the engines has.</summary>
-    internal static OpenClassifier OpenerWith(IReadOnlyList<IEngine> engines) =>
-        (content, name, values, classes) => OpenWith(content, name, values, classes, engines);
+    /// <param name="limitBytes">Returns the agent's memory, which models of pictures and sound must fit; null for no limit.</param>
+    internal static OpenClassifier OpenerWith(IReadOnlyList<IEngine> engines, Func<long?>? limitBytes = null)
+    {
+        var media = new MediaPredictors(engines, limitBytes ?? (static () => null));
+        return (content, name, values, classes) =>
+            MediaForm.FormatOf(values) is { } format
+                ? MediaClassifier.Open(content, name, format, values, classes, media)
+                : OpenWith(content, name, values, classes, engines);
+    }
 
     private static IWindowClassifier OpenWith(
         byte[] content,
@@ -57,11 +64,6 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         IReadOnlyList<IEngine> engines
     )
     {
-        if (MediaForm.FormatOf(values) is { } format)
-        {
-            return MediaClassifier.Open(content, name, format, values, classes, engines);
-        }
-
         if (!ModuleFile.IsSafetensors(content) && !PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
         {
             return new OwnClassifier(content, name, values, classes);

@@ -15,13 +15,16 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
     // The windows of a long clip are predicted in parts, so that their raw samples never fill the memory.
     private const int ValuesAtOnce = 1 << 16;
 
+    private readonly MediaPredictors _predictors;
     private readonly Predictor _predictor;
 
     // The place of each input in a stored row; null if such a row lacks them.
     private readonly int[]? _places;
+    private int _isDisposed;
 
-    private MediaClassifier(Predictor predictor, IReadOnlyList<string> values, IReadOnlyList<string> classes)
+    private MediaClassifier(MediaPredictors predictors, Predictor predictor, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
+        _predictors = predictors;
         _predictor = predictor;
         Classes = classes;
         var places = ColumnPlaces.Of(Description.IsTexture ? [.. Texture.Names] : predictor.InputNames(), values);
@@ -30,6 +33,9 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
+
+    /// <inheritdoc/>
+    public bool TakesRows => _places is not null;
 
     private DataDescription Description => _predictor.Description;
 
@@ -41,25 +47,21 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         string format,
         IReadOnlyList<string> values,
         IReadOnlyList<string> classes,
-        IReadOnlyList<IEngine> engines
+        MediaPredictors predictors
     )
     {
-        var file = PredictorFile.Parse(content, name);
-        var fault = file.Description switch
+        var predictor = predictors.Take(content, name);
+        try
         {
-            not { Shape: [1 or 3, _, _] } when format == SampleFormats.Pictures => "has not learned from pictures",
-            not { Window: { Columns.Count: > 0, Features: not null } } when format == SampleFormats.Sound => "has not learned from sound",
-            { Measured: not null } => "predicts measured values",
-            { Standardize: "local" } => "has learned with standardize: local",
-            _ => null,
-        };
-        if (fault is not null)
-        {
-            throw new ModelMismatchException($"{name} {fault}; use the predictor.onnx of 'flame-edge run' on folders of such files");
+            RequireFit(predictor.Description, name, format);
+            var named = predictor.Description.PredictsInput ? LiveClassifier.ClassesOf(predictor.Origin, name, classes) : predictor.Classes;
+            return new(predictors, predictor, values, named);
         }
-
-        var named = file.Description.PredictsInput ? LiveClassifier.ClassesOf(file.Origin, name, classes) : file.Classes;
-        return new(Predictor.Open(TextureCut.Of(file), name, engines), values, named);
+        catch
+        {
+            predictors.Return(predictor);
+            throw;
+        }
     }
 
     /// <summary>The class of a stored row. A network of pixels or raw samples has none for it.</summary>
@@ -80,7 +82,29 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _predictor.Dispose();
+    public void Dispose()
+    {
+        if (Interlocked.Exchange(ref _isDisposed, 1) == 0)
+        {
+            _predictors.Return(_predictor);
+        }
+    }
+
+    private static void RequireFit(DataDescription description, string name, string format)
+    {
+        var fault = description switch
+        {
+            not { Shape: [1 or 3, _, _] } when format == SampleFormats.Pictures => "has not learned from pictures",
+            not { Window: { Columns.Count: > 0, Features: not null } } when format == SampleFormats.Sound => "has not learned from sound",
+            { Measured: not null } => "predicts measured values",
+            { Standardize: "local" } => "has learned with standardize: local",
+            _ => null,
+        };
+        if (fault is not null)
+        {
+            throw new ModelMismatchException($"{name} {fault}; use the predictor.onnx of 'flame-edge run' on folders of such files");
+        }
+    }
 
     private float[] InputOf(Picture picture)
     {

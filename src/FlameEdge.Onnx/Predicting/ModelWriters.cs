@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Onnx.Declared;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Topology;
 using Google.Protobuf;
 
@@ -10,9 +10,9 @@ namespace FlameEdge.Onnx.Predicting;
 internal sealed record ModelWriters(Action<Stream> Network, Action<Stream> Predictor)
 {
     /// <summary>Takes the trainer's present parameters. Returns null if its network does not take the described rows.</summary>
-    public static ModelWriters? Of(OnnxTrainer trainer, DataDescription description, LossKind loss, ModelOrigin origin)
+    public static ModelWriters? Of(IOnnxNetwork trainer, DataDescription description, LossKind loss, ModelOrigin origin)
     {
-        var network = SlicedCopies.Join(trainer.Exported());
+        var network = trainer.Exported();
         try
         {
             var described = PredictorModel.Described(network.Clone(), description, origin);

@@ -33,7 +33,7 @@ public sealed class Predictor : IDisposable
 
     private Predictor(PredictorFile file, string name, IReadOnlyList<IEngine> engines)
     {
-        Content = file.Module?.Content ?? file.Content;
+        Content = file.IsKept ? file.Module?.Content ?? file.Content : default;
         Description = file.Description;
         Classes = file.Classes;
         Origin = file.Origin;
@@ -42,7 +42,7 @@ public sealed class Predictor : IDisposable
         try
         {
             _module = file.Module is { } module ? new(module, Description, engines) : null;
-            _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+            _session = Sessions.OpenPredictor(file.Content, name, Description is { Shape: [_, _, _], IsTexture: false });
         }
         catch
         {

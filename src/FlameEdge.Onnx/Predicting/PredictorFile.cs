@@ -21,6 +21,9 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
     /// <summary>The <c>model.safetensors</c> of a user's module; else null. <see cref="Content"/> then only prepares its rows.</summary>
     public ModuleFile? Module { get; init; }
 
+    /// <summary>False if a predictor need not keep the bytes, because it is never saved or opened again.</summary>
+    public bool IsKept { get; init; } = true;
+
     /// <summary>Reads the file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static PredictorFile Read(string path)

@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting.Sites;
 using FlameEdge.Topology;
 using Google.Protobuf;
@@ -23,12 +24,12 @@ public static class PredictorModel
 
     /// <summary>Builds the same file from a trainer's network with these values, and copies them only twice.</summary>
     internal static byte[] Of(
-        OnnxTrainer trainer,
+        IOnnxNetwork trainer,
         ReadOnlySpan<float> values,
         DataDescription description,
         LossKind loss,
         ModelOrigin origin
-    ) => Predicting(SlicedCopies.Join(trainer.Exported(values)), description, loss, origin).ToByteArray();
+    ) => Predicting(trainer.Exported(values), description, loss, origin).ToByteArray();
 
     /// <summary>Builds <c>predictor.onnx</c> without a copy of the weights. It changes the network.</summary>
     internal static ModelProto Predicting(ModelProto network, DataDescription description, LossKind loss, ModelOrigin origin)

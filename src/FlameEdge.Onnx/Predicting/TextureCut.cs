@@ -1,3 +1,4 @@
+using System.Text;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
@@ -12,6 +13,12 @@ internal static class TextureCut
     /// <summary>The predictor that takes the <see cref="Texture"/>; the same one if its model takes pixels.</summary>
     public static PredictorFile Of(PredictorFile file)
     {
+        // Parsing would copy all weights of a network of pixels.
+        if (file.Content.AsSpan().IndexOf(Encoding.UTF8.GetBytes(TextureGraph.Features)) < 0)
+        {
+            return file;
+        }
+
         var model = ModelProto.Parser.ParseFrom(file.Content);
         var graph = model.Graph;
         if (graph?.Node.Any(static node => node.Output.Contains(TextureGraph.Features)) != true)

@@ -46,6 +46,7 @@ internal sealed record PatchNetwork(ForwardGraph Graph, IReadOnlyList<int> Sampl
         graph.Graph.Output.Clear();
         graph.Graph.Output.Add(GraphWriter.ValueInfo(name, DataType.Float, ["N", channels, rows, columns]));
         ClassifierHead.DropUnread(graph.Graph);
+        SharedWeights.ShareIfLarge(graph.Model);
         return new(new(graph.Model, graph.Name), layout.Shape, channels, rows, columns);
     }
 

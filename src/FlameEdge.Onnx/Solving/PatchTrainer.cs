@@ -2,7 +2,9 @@ using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Frozen;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
 using Google.Protobuf;
@@ -10,7 +12,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx.Solving;
 
 /// <summary>Learns good parts from the patches of a frozen network. A picture's error is its largest distance. Not thread-safe.</summary>
-internal sealed class PatchTrainer : ITrainer, ISummingTrainer, IModelExporter
+internal sealed class PatchTrainer : ITrainer, ISummingTrainer, IModelExporter, IOnnxNetwork
 {
     // The usual distances come from pictures at even steps. Their patches stay in memory, so the network runs once for each picture.
     private const int SampledValues = 4 << 20;
@@ -85,6 +87,7 @@ internal sealed class PatchTrainer : ITrainer, ISummingTrainer, IModelExporter
             }
         }
 
+        _layers.Rest();
         TensorPrimitives.Divide(totals, Math.Max(1, isSecond ? count : rows.Count), totals);
         TensorPrimitives.ConvertTruncating<double, float>(totals, sums);
     }
@@ -105,14 +108,27 @@ internal sealed class PatchTrainer : ITrainer, ISummingTrainer, IModelExporter
             errors.Add(TensorPrimitives.Max<float>(_usual.MapOf(_layers.Run(data, row, 1), _model)));
         }
 
+        _layers.Rest();
         var sums = errors.ToSums(baseline: null);
         return new(data.Count, 0, errors.Mean) { Sums = sums, Numbers = NumberSums.ScoresOf(sums, [DataDescription.Reconstruction]) };
     }
 
-    public void Export(string path) => File.WriteAllBytes(path, Export());
+    public void Export(string path)
+    {
+        using var file = File.Create(path);
+        Exported().WriteTo(file);
+    }
 
     /// <summary>The forward model with its present values, as a file's content.</summary>
-    public byte[] Export() => _network.With(_usual, _model).ToByteArray();
+    public byte[] Export() => Exported().ToByteArray();
+
+    public ModelProto Exported() => Exported(_model);
+
+    public ModelProto Exported(ReadOnlySpan<float> values)
+    {
+        Layout.RequireLength(values);
+        return _network.With(_usual, values);
+    }
 
     public void Dispose() => _layers.Dispose();
 

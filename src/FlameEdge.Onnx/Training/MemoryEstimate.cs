@@ -27,6 +27,9 @@ internal sealed record MemoryEstimate(long Trainer, long PerRow, long Aggregator
     // Values of the forward pass wait for their gradients, but fused and reused ones need no room. The share was measured.
     private const double ValueCopies = 0.8;
 
+    // The file and its parsed copy, and the runtime's three while it opens a session.
+    private const int SolvedCopies = 5;
+
     // With one row, an axis of the batch could not be told from one that is broadcast.
     private const int Rows = 2;
 
@@ -36,6 +39,11 @@ internal sealed record MemoryEstimate(long Trainer, long PerRow, long Aggregator
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be read, or takes other samples.</exception>
     public static MemoryEstimate Of(ModelSpec spec, IReadOnlyList<int> sampleShape, TrainingSpec training)
     {
+        if (spec.IsSolved)
+        {
+            return OfSolved(spec);
+        }
+
         var model = ClassifierModels.Of(spec, sampleShape, spec.Classes ?? 1);
         var tensors = model.Graph.Initializers;
         var stored = AgentBytes + (StoredCopies * tensors.Values.Sum(static tensor => Tensors.BytesClaimed(tensor, tensor.Name)));
@@ -53,6 +61,14 @@ internal sealed record MemoryEstimate(long Trainer, long PerRow, long Aggregator
 
     /// <summary>The largest batch with which a trainer fits into this memory; 0 if none does.</summary>
     public long BatchWithin(long bytes) => Math.Max(0, bytes - Trainer) / Math.Max(1, PerRow);
+
+    // Large rows pass the network one by one, and the aggregator runs it too.
+    private static MemoryEstimate OfSolved(ModelSpec spec)
+    {
+        var stored = TrainableFile.Read(spec).Graph.Initializers.Values.Sum(static tensor => Tensors.BytesClaimed(tensor, tensor.Name));
+        var bytes = AgentBytes + (SolvedCopies * stored);
+        return new(bytes, PerRow: 0, bytes);
+    }
 
     // Values before the first learned tensor are freed at once, so only the largest of them counts.
     private static double ValuesOf(ClassifierModel model)

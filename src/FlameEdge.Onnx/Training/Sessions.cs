@@ -55,6 +55,17 @@ internal static class Sessions
         return Open(model, name, optimization, threads, options);
     }
 
+    /// <summary>Opens a predictor from memory.</summary>
+    /// <param name="takesPixels">True for a network whose values take megabytes. A memory pattern would hold their room twice.</param>
+    /// <inheritdoc cref="OpenBuilt" path="/exception"/>
+    public static InferenceSession OpenPredictor(byte[] model, string name, bool takesPixels)
+    {
+        WindowsRuntime.Start();
+        using var options = new SessionOptions();
+        options.EnableMemoryPattern = !takesPixels;
+        return Open(model, name, GraphOptimizationLevel.ORT_ENABLE_ALL, threads: 1, options);
+    }
+
     /// <summary>Options for runs, which a class may need before it opens its session.</summary>
     public static RunOptions NewRunOptions()
     {

@@ -7,6 +7,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
 using FlameEdge.Models.Modules;
 using FlameEdge.Onnx;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Onnx.Predicting.Modules;
@@ -171,7 +172,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         // A job that only scores stores no state of its optimizer.
         var learned = RunSnapshot.ModelOf(snapshot, model.IsOnlyScored ? job with { Optimizer = new() } : job, trainer.Layout);
         var origin = OriginOf(job, snapshot, learned, round, description);
-        if (isOnlyPredictor && description is not null && trainer is OnnxTrainer network)
+        if (isOnlyPredictor && description is not null && trainer is IOnnxNetwork network)
         {
             return new(default, ModelFiles.OnlyPredictor(job, description, network, learned.Values, origin));
         }

@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Onnx;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Rounds;
@@ -77,7 +77,7 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
     public static ModelFiles OnlyPredictor(
         JobSpec job,
         DataDescription description,
-        OnnxTrainer trainer,
+        IOnnxNetwork trainer,
         ReadOnlySpan<float> values,
         ModelOrigin origin
     )

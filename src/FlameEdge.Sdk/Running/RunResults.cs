@@ -9,7 +9,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
 using FlameEdge.Models.Modules;
-using FlameEdge.Onnx;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Onnx.Predicting.Modules;
@@ -238,7 +238,7 @@ internal sealed class RunResults(
         Write($"{name}.parameters", encoded, files);
         WriteOrRemove($"{name}.safetensors", null, files);
         if (
-            exporter is OnnxTrainer trainer
+            exporter is IOnnxNetwork trainer
             && description is not null
             && ModelWriters.Of(trainer, description, plan.Job.Training.Loss, origin) is { } writers
         )

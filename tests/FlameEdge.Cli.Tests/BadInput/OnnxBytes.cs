@@ -50,6 +50,27 @@ internal static class OnnxBytes
         return [.. Number(1, 8), .. Field(7, graph), .. Field(8, Number(2, 17))];
     }
 
+    /// <summary>A network for grey pictures of 8 x 8. Its patches are the steps of brightness to the right and downwards.</summary>
+    /// <param name="spareBytes">The length of a text that only makes the file larger.</param>
+    public static byte[] Edges(int spareBytes = 0)
+    {
+        float[] filters = [1, -1, 0, 0, 1, 0, -1, 0];
+        byte[] sizes = [.. Number(1, 2), .. Number(1, 1), .. Number(1, 2), .. Number(1, 2)];
+        byte[] graph =
+        [
+            .. Field(1, Node("Conv", "steps", ["x", "w"], "h0")),
+            .. Field(1, Node("Abs", "heights", ["h0"], "patches")),
+            .. Field(1, Node("GlobalAveragePool", "means", ["patches"], "h1")),
+            .. Field(1, [.. Node("Flatten", "flatten", ["h1"], "features"), .. Field(6, new byte[spareBytes])]),
+            .. Text(2, "test"),
+            .. Field(5, [.. sizes, .. Number(2, 1), .. Text(8, "w"), .. Field(9, [.. filters.SelectMany(BitConverter.GetBytes)])]),
+            .. Field(11, ValueInfo("x", 1, 8, 8)),
+            .. Field(12, ValueInfo("features", 2)),
+            .. Field(12, ValueInfo("patches", 2, 7, 7)),
+        ];
+        return [.. Number(1, 8), .. Field(7, graph), .. Field(8, Number(2, 17))];
+    }
+
     private static byte[] Node(string type, string name, string[] inputs, string output) =>
         [.. inputs.SelectMany(input => Text(1, input)), .. Text(2, output), .. Text(3, name), .. Text(4, type)];
 

@@ -41,6 +41,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly SiteBoard? _site;
     private volatile string? _outage;
     private volatile string? _alert;
+    private volatile AgentLimits? _limits;
 
     /// <param name="lines">Receive the sensors' messages and publish the monitors' messages.</param>
     /// <param name="state">The store for rows.</param>
@@ -89,7 +90,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 State = state,
                 DataFolder = dataFolder,
                 Models = Models,
-                Open = LiveClassifier.OpenerWith(engines ?? []),
+                Open = LiveClassifier.OpenerWith(engines ?? [], () => _limits?.MemoryBytes),
                 IsListening = () => lines.Sensors()?.IsConnected == true,
                 BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
                 Ping = () => lines.Sensors()?.Ping(),
@@ -146,6 +147,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <exception cref="Diagnostics.StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {
+        _limits = limits;
         TelemetrySettings[] sources =
         [
             .. settings
