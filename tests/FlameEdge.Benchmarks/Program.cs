@@ -61,6 +61,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   module-memory [FILE]                         the memory of many predictions with a Torch module (docs/performance.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   own-loss [TURNS]                             a training step with an own loss beside a plain TorchSharp loop (docs/performance.md)
+//   pictures NETWORK FOLDER [COUNT]              time, memory and bytes of pictures on a pretrained network (picture-figures);
+//   pictures-tool COMMAND…                       one of their processes
 //   predicting [TURNS]                           one prediction beside a bare session of ONNX Runtime (docs/performance.md)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
 //   reading loader|library FILE                  one of their processes
@@ -88,6 +90,10 @@ static async Task<int?> LearningAsync(string[] args)
             return await CodecCurves.RunAsync(data, folder, Console.Out) ? 0 : 1;
         case ["numbers", var data]:
             return await NumberFigures.RunAsync(data, Console.Out) ? 0 : 1;
+        case ["pictures", var network, var folder, .. var rest]:
+            return PictureFigures.Run(Console.Out, network, folder, Number(rest, 0, 200)) ? 0 : 1;
+        case ["pictures-tool", .. var command]:
+            return await PictureFigures.RunOneAsync(command);
         case ["algorithms", var data, var folder, .. var families]:
             await AlgorithmCurves.RunAsync(data, folder, Console.Out, families);
             return 0;

@@ -111,6 +111,21 @@ frozen_figures() {
   "${PYTHON:-python3}" tests/tools/frozen_network.py "$work" "$root/${tool_dll%.dll}" "$builds/3bb77835/${tool_dll%.dll}"
 }
 
+# ./test long picture-figures [FOLDER [COUNT]]
+# Learns and predicts COUNT pictures, 200 by default, and ten times as many. Prints the table of docs/reports/models.md in five minutes.
+# FOLDER has a subfolder for each class; the default is a site of the reference data.
+# Fails if a picture takes more than 1.3 times a bare session and its decoding, a site sends more than 2 MB, or the memory doubles.
+picture_figures() {
+  [[ $# -le 2 && "${2:-200}" =~ ^[1-9][0-9]*$ ]] || usage
+  if [ $# = 0 ]; then
+    require_data
+    tar -xzf "$shared/data/senses/waste.tar.gz" -C "$work"
+  fi
+  build src/FlameEdge.Cli
+  measure pictures "$root/${tool_dll%/*}/resnet18-3.onnx" "${1:-$work/waste/site-1}" "${2:-200}"
+  return "$code"
+}
+
 # ./test long canoe-bands [DATASET…]
 # Runs every stored stream of golden/canoe with every method, and writes artifacts/reports/canoe-bands.md.
 # All datasets take half an hour on two free cores, most of it for MNIST.
@@ -289,10 +304,11 @@ workbook_memory() {
   [ "$(jq .model "$work/run-csv/result.json")" = "$(jq .model "$work/run-xlsx/result.json")" ] || fail "The models differ."
 }
 
-# ./test long cameras [--program AGENT] [--parts 'learn speed flood damaged canoe']
+# ./test long cameras [--program AGENT] [--parts 'learn speed flood damaged network canoe']
 # Uses the native agent AGENT, or publishes one. Needs mosquitto, the reference data, and the Pillow of ./test setup release.
 # Fails unless the model from topics is within 0.03 of that from folders, and a frame takes at most twice the time of Pillow.
 # In a flood of frames a leak must raise its alarm within 2 s. The agent must stay within 256 MiB, also with damaged messages.
+# So must an agent that has two versions of a job on the pretrained network open in a trial.
 cameras() {
   local program='' parts='' python=$root/artifacts/pytorch/bin/python
   read_options '--program --parts' '' "$@"

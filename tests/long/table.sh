@@ -79,6 +79,7 @@ live-figures        live       measurement  Speed and memory of live monitors, a
 live-learning       learning   measurement  How well live sites learn when labels come late
 live-speed          live       measurement  Messages in a second of processor time, beside another version of the agent
 number-figures      learning   measurement  Errors of learned numbers, now and ahead in time
+picture-figures     learning   measurement  Time, memory and bytes of pictures on the pretrained network, beside a bare session
 reaction-times      table      measurement  How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
 round-figures       transport  measurement  Time, bytes and memory of rounds without training
 runtime-curves      learning   measurement  Both runtimes in one job, and LeNet on all of MNIST

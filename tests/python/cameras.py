@@ -330,7 +330,63 @@ def damaged() -> None:
         assert fleet.megabytes("line") * 1e6 < LIMIT and "'sounds'" not in fleet.log("line") and "memory" not in fleet.log("line")
 
 
-PARTS = {part.__name__: part for part in [learn, speed, flood, damaged, canoe]}
+NETWORK_JOB = """job: parts
+predict: {predict}
+topology:
+  roles: [{{ name: trainer, isDataConsumer: true }}, {{ name: aggregator }}]
+  channels: [{{ name: param, pair: [trainer, aggregator] }}]
+datasets: [{{ name: parts, onBoard: parts, holdOut: {share}% }}]
+model: {{ kind: onnx, path: network.onnx, lastLayer: solved }}
+fleet: {{ canary: 1 }}
+"""
+
+
+def network() -> None:
+    """A job on the pretrained network gives its versions to the smallest gateway, which tries the second beside the first."""
+    tests = files_of("solar-cells", "test")
+    for predict, folder, classes in [("class", "site-1", ["ok", "defect"]), ("input", "site-1/ok", ["ok", "anomaly"])]:
+        with started(f"network-{predict}") as fleet:
+            Path("network.onnx").write_bytes(Path(os.environ.get("NETWORK", Path(TOOL).with_name("resnet18-3.onnx"))).read_bytes())
+            fleet.start("controller", TOOL, "controller", *fleet.broker)
+            datasets = [{"name": "parts", "path": folder, "format": "images"}]
+            settings = {"name": "site", "state": "state", "data": str(Path(WORK, "solar-cells")), "datasets": datasets}
+            Path("site.json").write_text(json.dumps(settings))
+            fleet.start("site", AGENT, "serve", "--config", str(fleet.folder / "site.json"), *fleet.broker)
+            until(lambda: fleet.get("fleet/site/birth") and "flameedge/fleet/controller/alive" in fleet.last, "the fleet")  # noqa: B023
+            submit_network(fleet, predict, share=20)
+            until(lambda: "completed" in tool("job", "show", "parts", *fleet.broker), "the job")  # noqa: B023
+            cameras = {"name": "cameras", "filter": "camera", "format": "images", "classes": classes}
+            fleet.agent("line", [cameras], [{"dataset": "cameras", "model": "parts"}], is_small=True)
+            try_versions(fleet, predict, tests)
+
+
+def submit_network(fleet: Fleet, predict: str, share: int) -> None:
+    Path("job.yaml").write_text(NETWORK_JOB.format(predict=predict, share=share))
+    tool("job", "submit", "job.yaml", *fleet.broker)
+
+
+def try_versions(fleet: Fleet, predict: str, tests: list[Path]) -> None:
+    until(lambda: fleet.get("live/line/cameras/model").get("classes"), "the first version")
+    tool("job", "show", "parts", "--out", "model", *fleet.broker)
+    table = tool("model", "predict", "model/predictor.onnx", str(tests[0].parents[1]))
+    rows = {Path(row["file"]): row for row in csv.DictReader(io.StringIO(table))}
+    some = tests[::5]
+    expected = [rows[file].get("class") or ("anomaly" if rows[file]["unusual"] == "yes" else "ok") for file in some]
+    assert fleet.classify("camera", [file.read_bytes() for file in some]) == expected, "'model predict' gives other classes"
+    before = fleet.processor_seconds("line")
+    fleet.classify("camera", [frame(640, 480, quality=85)] * 100)
+    each = (fleet.processor_seconds("line") - before) * 10
+    print(f"predict: {predict}: {each:.0f} ms a frame, {fleet.megabytes('line', 'VmRSS'):.0f} MB, peak {fleet.megabytes('line'):.0f} MB")
+    submit_network(fleet, predict, share=25)
+    until(lambda: fleet.get("live/line/cameras/model").get("trial"), "the trial of the second version")
+    assert fleet.classify("camera", [file.read_bytes() for file in some]) == expected, "the trial has changed the classes"
+    print(f"in a trial: {fleet.megabytes('line', 'VmRSS'):.0f} MB, peak {fleet.megabytes('line'):.0f} MB")
+    assert " " not in fleet.classify("camera", [frame(3840, 2160)])[0]
+    print("with a 4K frame:", ", ".join(f"{name} {fleet.megabytes(name):.0f} MB" for name in ["line", "site", "controller"]))
+    assert fleet.megabytes("line") * 1e6 < LIMIT
+
+
+PARTS = {part.__name__: part for part in [learn, speed, flood, damaged, network, canoe]}
 for chosen in sys.argv[5:] or PARTS:
     print(f"== {chosen}", flush=True)
     PARTS[chosen]()
