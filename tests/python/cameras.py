@@ -55,7 +55,8 @@ def files_of(name: str, part: str) -> list[Path]:
 def run_on_folders(name: str) -> Path:
     predictor = Path(WORK, f"run-{name}", "predictor.onnx")
     if files_of(name, "test") and not predictor.exists():
-        tool("run", *(str(Path(WORK, name, site)) for site in SITES), "--out", str(predictor.parent))
+        sites = (str(Path(WORK, name, site)) for site in SITES)
+        tool("run", *sites, "--set", "model.kind=trees", "--out", str(predictor.parent))
     return predictor
 
 

@@ -8,10 +8,10 @@ namespace FlameEdge.Cli.CsvRunning;
 internal sealed class NetworkChoice(OwnNetwork network, GivenSettings settings, KindCatalog kinds)
 {
     /// <summary>From this many pictures on, the network tells classes apart better than the texture (docs/reports/models.md).</summary>
-    public const int ClassesFrom = 150;
+    public const int ClassesFrom = 100;
 
     /// <summary>From this many good parts on, the network finds more defects than the texture.</summary>
-    public const int GoodPartsFrom = 150;
+    public const int GoodPartsFrom = 200;
 
     private const string Key = "model.lastLayer";
 

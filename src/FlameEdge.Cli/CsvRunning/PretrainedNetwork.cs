@@ -33,11 +33,18 @@ internal static class PretrainedNetwork
 
         if (
             job is not { Model: { Kind: "onnx", LastLayer: null }, PredictsNumbers: false, PredictsInput: false }
-            || settings.TryRead(job, kinds)
-                is not { Model: { Kind: "onnx", NewLastLayer: null, LastLayer: null, IsOnlyScored: false } model } read
-            || (model.Classes ?? ClassCountOf(read, request.Model?.Described)) is not (> 1 and var classes)
-            || LastLayer.Fits(model, classes)
+            || settings.TryRead(job, kinds) is not { Model: { Kind: "onnx", NewLastLayer: null, IsOnlyScored: false } model } read
         )
+        {
+            return job;
+        }
+
+        if (model.LastLayer is not null)
+        {
+            return job with { LastLayerInputs = LastLayer.InputsOf(model) };
+        }
+
+        if ((model.Classes ?? ClassCountOf(read, request.Model?.Described)) is not (> 1 and var classes) || LastLayer.Fits(model, classes))
         {
             return job;
         }
@@ -57,7 +64,7 @@ internal static class PretrainedNetwork
             : null;
         var how = reason is null ? "It is solved from sums in one round" : $"It takes gradient steps on scaled features, because {reason}";
         decisions.Add($"{lacks}. {how}. To train more layers, add --set model.trainLast=N");
-        return reason is null ? solved : WithLastLayer(job, LastLayers.Scaled);
+        return reason is null ? solved : WithLastLayer(job with { LastLayerInputs = LastLayer.InputsOf(model) }, LastLayers.Scaled);
     }
 
     /// <summary>The job with one of <see cref="LastLayers"/>. No other layer learns.</summary>

@@ -14,6 +14,9 @@ internal static class LastLayer
     // Keeps a row of equal features finite.
     private const float LeastVariance = 1e-12f;
 
+    // Scaling removes the mean and the size of a row. Of fewer features, that is too much of what they tell.
+    private const int LeastScaled = 16;
+
     private static readonly string[] s_reshaping = ["Identity", "Flatten", "Reshape", "Squeeze"];
 
     /// <summary>True if the network gives one value for each class, or one value for two classes.</summary>
@@ -27,13 +30,20 @@ internal static class LastLayer
         return sizes is null || sizes.SequenceEqual([classCount]) || (sizes is [] && classCount == 2);
     }
 
+    /// <summary>The number of features that a new last layer would take; null if the file leaves it open.</summary>
+    /// <exception cref="ModelMismatchException">The file cannot be understood.</exception>
+    public static int? InputsOf(ModelSpec spec)
+    {
+        var graph = TrainableFile.Read(spec).Graph;
+        return graph.Types.Of(SourceOf(graph))?.Dimensions is [_, > 0 and var width, ..] ? width : null;
+    }
+
     /// <summary>Replaces a last linear layer, or adds one behind the network. The input's sizes must be fixed already.</summary>
     /// <exception cref="ModelMismatchException">The size of the layer's input is unknown.</exception>
     public static TrainableFile Renew(TrainableFile file, int outputs, bool isScaled = false)
     {
         var graph = file.Graph;
-        var output = OutputOf(graph);
-        var source = InputOfLinear(graph, output) ?? output;
+        var source = SourceOf(graph);
         if (graph.Types.Of(source)?.Dimensions is not [_, > 0 and var width, ..] sizes)
         {
             throw new ModelMismatchException(
@@ -44,7 +54,7 @@ internal static class LastLayer
         var writer = new GraphWriter(graph.Graph);
         var features = writer.Existing(source);
         features = sizes.Count == 2 ? features : writer.Op("Flatten", [writer.Op("GlobalAveragePool", features)], Attributes.Of("axis", 1));
-        features = isScaled ? Scaled(features, width) : features;
+        features = isScaled && width >= LeastScaled ? Scaled(features, width) : features;
         var weight = writer.Add(Tensors.Of(writer.Fresh($"{Name}.weight"), [outputs, width], new float[checked(outputs * width)]));
         var bias = writer.Add(Tensors.Of(writer.Fresh($"{Name}.bias"), [outputs], new float[outputs]));
         var logits = writer.Op("Gemm", [features, weight, bias], Attributes.Of("transB", 1));
@@ -54,6 +64,8 @@ internal static class LastLayer
         var renewed = new ForwardGraph(graph.Model, graph.Name);
         return file with { Graph = renewed, Weights = [.. file.Weights.Where(renewed.Initializers.ContainsKey), weight.Name, bias.Name] };
     }
+
+    private static string SourceOf(ForwardGraph graph) => InputOfLinear(graph, OutputOf(graph)) ?? OutputOf(graph);
 
     // A network may give its features beside other outputs.
     private static string OutputOf(ForwardGraph graph) =>

@@ -24,8 +24,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     // A single layer on fixed features takes larger steps.
     private const string LastLayerLearningRate = "0.02";
 
-    // The features of a scaled layer have the deviation 1 in each row, so a step changes its outputs much.
-    private const string ScaledLearningRate = "0.002";
+    // The features of a ResNet-18 as the tool has it.
+    private const int UsualFeatures = 896;
 
     /// <summary>The job's title.</summary>
     public string Title { get; init; } = $"learn {Label}";
@@ -96,6 +96,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>True if the model takes the values as they are read, unless <see cref="Mean"/> is given.</summary>
     public bool KeepsScale { get; init; }
 
+    /// <summary>The number of features that a scaled last layer takes; null if it is unknown.</summary>
+    public int? LastLayerInputs { get; init; }
+
     /// <summary>The settings of a Canoe job, which has a site for each file; null for a federated job.</summary>
     public CsvSites? Sites { get; init; }
 
@@ -103,6 +106,10 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     public Action<SpecMapping>? ChangeEntry { get; init; }
 
     private SpecPosition Position => new(Origin);
+
+    // Adam moves each weight by about the rate, so a step changes an output in proportion to the number of features.
+    private string ScaledLearningRate =>
+        Math.Clamp(2.0 / (LastLayerInputs ?? UsualFeatures), 0.001, 0.02).ToString("0.###", CultureInfo.InvariantCulture);
 
     /// <summary>The job, ready to run.</summary>
     /// <exception cref="TopologyException">The job is invalid. The message has one line for each problem.</exception>
