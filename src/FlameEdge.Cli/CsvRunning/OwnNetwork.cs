@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Onnx.Declared;
 using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -16,11 +17,18 @@ internal sealed record OwnNetwork(string Folder)
     private const string Name = "resnet18-3";
     private const string Notice = $"{Name}.NOTICE.txt";
 
+    // CutNetwork gives its first two layers these names.
+    private static readonly string[] s_tensors = ["bgr.weight", "Parameter91.weight"];
+
     /// <summary>The network of this program.</summary>
     public static OwnNetwork OfTool { get; } = new(AppContext.BaseDirectory);
 
     /// <summary>Why the network cannot be used; null if it can.</summary>
     public string? Lack => File.Exists(Path.Combine(Folder, FileName)) ? null : $"the file {Path.Combine(Folder, FileName)} is missing";
+
+    /// <summary>True if a file begins with this network, as the <c>model.onnx</c> of a run on it does.</summary>
+    /// <exception cref="ModelMismatchException">The file cannot be understood.</exception>
+    public static bool IsIn(ModelSpec file) => Array.TrueForAll(s_tensors, TrainableFile.Read(file).Graph.Initializers.ContainsKey);
 
     /// <summary>The job with this network and a solved last layer. It names the copy that <see cref="CopyTo"/> writes.</summary>
     public static CsvJob Into(CsvJob job) =>

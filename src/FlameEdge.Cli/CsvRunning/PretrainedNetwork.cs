@@ -44,12 +44,20 @@ internal static class PretrainedNetwork
             return job with { LastLayerInputs = LastLayer.InputsOf(model) };
         }
 
-        if ((model.Classes ?? ClassCountOf(read, request.Model?.Described)) is not (> 1 and var classes) || LastLayer.Fits(model, classes))
+        // Gradient steps at the usual rate would ruin a model that was solved on the tool's network.
+        var isOwn = job.Format == SampleFormats.Pictures && request.Model?.Described is not { IsPredictor: true } && OwnNetwork.IsIn(model);
+        if (
+            (model.Classes ?? ClassCountOf(read, isOwn ? null : request.Model?.Described)) is not (> 1 and var classes)
+            || (LastLayer.Fits(model, classes) && !isOwn)
+        )
         {
             return job;
         }
 
-        var lacks = $"{Path.GetFileName(model.Path)} has no last layer for {classes} classes, so it gets a new one";
+        job = job with { KeepsScale = job.KeepsScale || isOwn };
+        var lacks = isOwn
+            ? $"{Path.GetFileName(model.Path)} holds the tool's network, and gets a new last layer from these pictures alone"
+            : $"{Path.GetFileName(model.Path)} has no last layer for {classes} classes, so it gets a new one";
         if (request.IsBeforeSolving)
         {
             decisions.Add($"{lacks}, and only that one learns.");

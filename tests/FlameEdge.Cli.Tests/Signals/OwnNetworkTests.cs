@@ -92,6 +92,19 @@ public sealed class OwnNetworkTests : IDisposable
     }
 
     [Fact]
+    public async Task A_model_that_was_solved_on_the_network_is_solved_again_and_not_ruined_by_gradient_steps()
+    {
+        var site = _sites.Pictures("site-1", 10);
+        await _sites.RunAsync(site, "--set", Solved);
+        var learned = (string?)_sites.LastRound["model"];
+        Directory.Move(_sites.Out, _sites["first"]);
+
+        await _sites.RunAsync(site, "--model", _sites["first/model.onnx"]);
+
+        Assert.Equal(learned, (string?)_sites.LastRound["model"]);
+    }
+
+    [Fact]
     public void A_tool_without_the_file_names_it_and_leaves_the_pictures_to_the_texture()
     {
         var site = _sites.Pictures("site-1", 2);
