@@ -347,7 +347,7 @@ def network() -> None:
     tests = files_of("solar-cells", "test")
     for predict, folder, classes in [("class", "site-1", ["ok", "defect"]), ("input", "site-1/ok", ["ok", "anomaly"])]:
         with started(f"network-{predict}") as fleet:
-            Path("network.onnx").write_bytes(Path(os.environ.get("NETWORK", Path(TOOL).with_name("resnet18-3.onnx"))).read_bytes())
+            Path("network.onnx").write_bytes(Path(TOOL).with_name("resnet18-3.onnx").read_bytes())
             fleet.start("controller", TOOL, "controller", *fleet.broker)
             datasets = [{"name": "parts", "path": folder, "format": "images"}]
             settings = {"name": "site", "state": "state", "data": str(Path(WORK, "solar-cells")), "datasets": datasets}

@@ -14,13 +14,13 @@ internal sealed class MediaPredictors(IReadOnlyList<IEngine> engines, Func<long?
     private const long Megabyte = 1_000_000;
 
     // The figures are lower bounds, so that no model is refused that would fit. docs/reports/models.md has the measured ones.
-    private const long AgentBytes = 60 * Megabyte;
+    private const long AgentBytes = 95 * Megabyte;
 
-    // The file, the runtime's parsed copy, its tensors, and those that it arranges for the processor.
-    private const int OpeningCopies = 4;
+    // The file, the checked copy, the runtime's parsed copy, its tensors, and those that it arranges for the processor.
+    private const int OpeningCopies = 5;
 
-    // The runtime's tensors, and the room for the values of a picture.
-    private const int OpenCopies = 2;
+    // The runtime's tensors in both forms, and the room for the values of a picture.
+    private const int OpenCopies = 3;
 
     // Smaller files are not worth a collection or a refusal.
     private const int LargeBytes = 4 << 20;

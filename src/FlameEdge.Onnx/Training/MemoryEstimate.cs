@@ -27,8 +27,8 @@ internal sealed record MemoryEstimate(long Trainer, long PerRow, long Aggregator
     // Values of the forward pass wait for their gradients, but fused and reused ones need no room. The share was measured.
     private const double ValueCopies = 0.8;
 
-    // The file and its parsed copy, and the runtime's three while it opens a session.
-    private const int SolvedCopies = 5;
+    // The file as it arrives, its parsed copies, and those of the runtime while it opens a session. The number was measured.
+    private const int SolvedCopies = 8;
 
     // With one row, an axis of the batch could not be told from one that is broadcast.
     private const int Rows = 2;

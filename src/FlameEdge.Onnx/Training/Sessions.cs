@@ -56,13 +56,14 @@ internal static class Sessions
     }
 
     /// <summary>Opens a predictor from memory.</summary>
-    /// <param name="takesPixels">True for a network whose values take megabytes. A memory pattern would hold their room twice.</param>
+    /// <param name="takesPixels">True if the values take megabytes. Without an arena, all sessions use the same room for them.</param>
     /// <inheritdoc cref="OpenBuilt" path="/exception"/>
     public static InferenceSession OpenPredictor(byte[] model, string name, bool takesPixels)
     {
         WindowsRuntime.Start();
         using var options = new SessionOptions();
         options.EnableMemoryPattern = !takesPixels;
+        options.EnableCpuMemArena = !takesPixels;
         return Open(model, name, GraphOptimizationLevel.ORT_ENABLE_ALL, threads: 1, options);
     }
 

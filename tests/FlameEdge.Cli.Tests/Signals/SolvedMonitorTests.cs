@@ -54,14 +54,14 @@ public sealed class SolvedMonitorTests : IDisposable
     {
         var classes = await LearnAsync("class", spareBytes: 5_000_000);
         byte[] other = [.. classes, 0x28, 1]; // The field model_version makes it another file.
-        var open = LiveClassifier.OpenerWith([], static () => 85_000_000);
+        var open = LiveClassifier.OpenerWith([], static () => 125_000_000);
         IWindowClassifier Open(byte[] content) => open(content, "parts.onnx", [.. s_form.Names], ["ok"]);
 
         using (Open(classes))
         using (Open(classes))
         {
             Assert.Equal(
-                "parts.onnx needs at least 90 MB beside the models in use, and the agent has 85 MB; "
+                "parts.onnx needs at least 135 MB beside the models in use, and the agent has 125 MB; "
                     + "raise limits.memoryBytes, or use a smaller network or one of features: texture",
                 Assert.Throws<ModelMismatchException>(() => Open(other)).Message
             );

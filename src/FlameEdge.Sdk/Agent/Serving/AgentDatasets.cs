@@ -90,7 +90,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 State = state,
                 DataFolder = dataFolder,
                 Models = Models,
-                Open = LiveClassifier.OpenerWith(engines ?? [], () => _limits?.MemoryBytes),
+                Open = LeanOpening.Of(LiveClassifier.OpenerWith(engines ?? [], () => _limits?.MemoryBytes)),
                 IsListening = () => lines.Sensors()?.IsConnected == true,
                 BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
                 Ping = () => lines.Sensors()?.Ping(),
