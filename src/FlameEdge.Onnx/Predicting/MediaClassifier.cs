@@ -1,6 +1,7 @@
 using System.Numerics.Tensors;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -20,6 +21,8 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
 
     // The place of each input in a stored row; null if such a row lacks them.
     private readonly int[]? _places;
+    private float[]? _sparePixels;
+    private bool _hasLeftFile;
     private int _isDisposed;
 
     private MediaClassifier(MediaPredictors predictors, Predictor predictor, IReadOnlyList<string> values, IReadOnlyList<string> classes)
@@ -55,7 +58,7 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         {
             RequireFit(predictor.Description, name, format);
             var named = predictor.Description.PredictsInput ? LiveClassifier.ClassesOf(predictor.Origin, name, classes) : predictor.Classes;
-            return new(predictors, predictor, values, named);
+            return new(predictors, predictor, values, named) { _hasLeftFile = content.Length > MediaPredictors.LargeBytes };
         }
         catch
         {
@@ -71,9 +74,15 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
     /// <inheritdoc/>
     public (string Class, double Confidence)? Classify(MediaMessage media)
     {
+        // The collector has last seen the file alive, and would let several times its size in pictures pile up.
+        if (Interlocked.Exchange(ref _hasLeftFile, false))
+        {
+            HeapRoom.GiveBack();
+        }
+
         try
         {
-            return Vote(media is Clip clip ? InputsOf(clip) : [InputOf((Picture)media)]);
+            return media is Clip clip ? Vote(InputsOf(clip)) : ClassOf((Picture)media);
         }
         catch (Exception error) when (error is InvalidDataException or DatasetException or OutOfMemoryException)
         {
@@ -106,18 +115,20 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         }
     }
 
-    private float[] InputOf(Picture picture)
+    private (string Class, double Confidence)? ClassOf(Picture picture)
     {
         var shape = Description is { IsTexture: true, KeepsProportions: true } ? picture.UsualShape : Description.Shape ?? [];
         var form = new PictureForm(shape, Description.Bits, Description.SampleRules == SampleRules.Former);
         if (Description.IsTexture)
         {
-            return picture.TextureAs(form);
+            return Vote([picture.TextureAs(form)]);
         }
 
-        var pixels = new float[Description.Width];
+        var pixels = Interlocked.Exchange(ref _sparePixels, null) ?? new float[Description.Width];
         TensorPrimitives.ConvertChecked<byte, float>(picture.PixelsAs(form), pixels);
-        return pixels;
+        var answer = Vote([pixels]);
+        Volatile.Write(ref _sparePixels, pixels);
+        return answer;
     }
 
     private IEnumerable<float[]> InputsOf(Clip clip)

@@ -11,6 +11,9 @@ namespace FlameEdge.Onnx.Predicting;
 /// <param name="limitBytes">Returns the agent's <c>limits.memoryBytes</c>; null without a limit.</param>
 internal sealed class MediaPredictors(IReadOnlyList<IEngine> engines, Func<long?> limitBytes)
 {
+    /// <summary>Smaller files are not worth a collection or a refusal.</summary>
+    public const int LargeBytes = 4 << 20;
+
     private const long Megabyte = 1_000_000;
 
     // The figures are lower bounds, so that no model is refused that would fit. docs/reports/models.md has the measured ones.
@@ -21,9 +24,6 @@ internal sealed class MediaPredictors(IReadOnlyList<IEngine> engines, Func<long?
 
     // The runtime's tensors in both forms, and the room for the values of a picture.
     private const int OpenCopies = 3;
-
-    // Smaller files are not worth a collection or a refusal.
-    private const int LargeBytes = 4 << 20;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, (Predictor Predictor, long Bytes, int Users)> _open = new(StringComparer.Ordinal);

@@ -1,15 +1,13 @@
 using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Onnx.Predicting;
 
 namespace FlameEdge.Agent.Serving;
 
 /// <summary>Returns the memory that opening a large model has left, which is twice its file. The next frame may need it.</summary>
 internal static class LeanOpening
 {
-    // Smaller files can wait for the regular return.
-    private const int LargeBytes = 4 << 20;
-
     /// <summary>Opens models as <paramref name="open"/> does.</summary>
     public static OpenClassifier Of(OpenClassifier open) =>
         (content, name, values, classes) =>
@@ -20,7 +18,7 @@ internal static class LeanOpening
             }
             finally
             {
-                if (content.Length > LargeBytes && OwnProcess.IsClaimed)
+                if (content.Length > MediaPredictors.LargeBytes && OwnProcess.IsClaimed)
                 {
                     FreedMemory.GiveBack();
                 }
