@@ -1,5 +1,4 @@
-using FlameEdge.Files;
-using FlameEdge.Hosting;
+using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Onnx.Predicting;
 
@@ -18,9 +17,9 @@ internal static class LeanOpening
             }
             finally
             {
-                if (content.Length > MediaPredictors.LargeBytes && OwnProcess.IsClaimed)
+                if (content.Length > MediaPredictors.LargeBytes)
                 {
-                    FreedMemory.GiveBack();
+                    MemoryReturn.Shared.GiveBackNative();
                 }
             }
         };

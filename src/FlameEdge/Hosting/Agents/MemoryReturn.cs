@@ -45,6 +45,15 @@ internal sealed class MemoryReturn(Action collect, Func<bool> ownsProcess, TimeP
         return Task.CompletedTask;
     }
 
+    /// <summary>Returns only what native libraries have freed, without a collection. Inside another program, it does nothing.</summary>
+    public void GiveBackNative()
+    {
+        if (ownsProcess())
+        {
+            FreedMemory.GiveBack();
+        }
+    }
+
     /// <summary>
     /// Returns memory for a worker that lacks it. All callers share the next collection, and hold no thread until it has ended.
     /// </summary>
