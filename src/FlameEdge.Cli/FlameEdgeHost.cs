@@ -3,6 +3,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.CsvRunning;
+using FlameEdge.Cli.CsvRunning.GoodParts;
 using FlameEdge.Cli.Metrics;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.People;
@@ -62,6 +63,7 @@ public static class FlameEdgeHost
                 ShowRounds = ResultTable.Write,
                 ShowWorth = WorthText.Write,
                 ShowSites = SiteResults.Write,
+                SaveMaps = HeldOutMaps.Save,
                 Plots = LearningCurves.Of,
             },
         };

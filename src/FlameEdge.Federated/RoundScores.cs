@@ -9,15 +9,18 @@ namespace FlameEdge.Federated;
 internal static class RoundScores
 {
     /// <summary>The record with its model's score on the evaluation data, under the names of the job's classes.</summary>
+    /// <remarks>A model that is not complete scores no rows, and its record gets no score.</remarks>
     public static RoundResult With(this RoundResult round, EvaluationResult score, DataDescription? description) =>
-        round with
-        {
-            Accuracy = score.Numbers is null ? score.Accuracy : null,
-            Loss = HeldScore.Finite(score.Loss),
-            EvaluationRows = score.Samples,
-            Matrix = score.Matrix?.Named(description?.Classes),
-            Numbers = score.Numbers,
-        };
+        score.Samples == 0
+            ? round
+            : round with
+            {
+                Accuracy = score.Numbers is null ? score.Accuracy : null,
+                Loss = HeldScore.Finite(score.Loss),
+                EvaluationRows = score.Samples,
+                Matrix = score.Matrix?.Named(description?.Classes),
+                Numbers = score.Numbers,
+            };
 
     /// <summary>The record with its model's score on the rows that trainers hold out.</summary>
     public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description)

@@ -49,7 +49,10 @@ public sealed class OnnxEngine : IEngine, IModelInputs
                 ? new PatchTrainer(model, sampleShape, training)
                 : new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
         }
-        catch (ModelMismatchException refusal) when (ModelMetadata.DescriptionOf(model) is { IsPredictor: true })
+        catch (ModelMismatchException refusal)
+            when (ModelMetadata.DescriptionOf(model) is { IsPredictor: true }
+                && !refusal.Message.EndsWith(PatchNetwork.Remedy, StringComparison.Ordinal)
+            )
         {
             throw new ModelMismatchException(
                 $"{refusal.Message}. This file is a predictor: to train a network further, name the model.onnx beside it",

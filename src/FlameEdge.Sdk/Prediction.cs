@@ -29,6 +29,12 @@ public sealed record Prediction(
     /// </summary>
     public bool? IsUnusual { get; init; }
 
+    /// <summary>
+    /// Where a picture is unusual: the error at each place, as rows from the top, each from the left. The places cover the whole picture,
+    /// and the largest value is its <c>error</c>. Null unless the model has learned good parts from patches.
+    /// </summary>
+    public IReadOnlyList<IReadOnlyList<double>>? Map { get; init; }
+
     /// <summary>For a window of a recording: the class with the largest sum of confidence in that file. Null for other rows.</summary>
     public string? FileClass { get; init; }
 
@@ -41,7 +47,7 @@ public sealed record Prediction(
     /// <summary>The prediction for a row of a file.</summary>
     internal static Prediction Of(Predictor predictor, PredictedRow row) =>
         predictor.Labels.Count > 0
-            ? OfValues(predictor, [.. row.Values])
+            ? OfValues(predictor, [.. row.Values], row.Map.Span)
             : OfClass(row.Prediction, row.Probabilities.Span) with
             {
                 FileClass = row.FileClass,
@@ -60,7 +66,7 @@ public sealed record Prediction(
     }
 
     /// <summary>The prediction of a model of measured values.</summary>
-    internal static Prediction OfValues(Predictor predictor, ReadOnlySpan<float> values)
+    internal static Prediction OfValues(Predictor predictor, ReadOnlySpan<float> values, ReadOnlySpan<float> map = default)
     {
         var named = new Dictionary<string, double>(values.Length, StringComparer.Ordinal);
         for (var at = 0; at < values.Length; at++)
@@ -68,6 +74,10 @@ public sealed record Prediction(
             named.Add(predictor.Labels[at].Column, values[at]);
         }
 
-        return new(null, 0, named, []) { IsUnusual = predictor.IsUnusual(values[0]) };
+        return new(null, 0, named, [])
+        {
+            IsUnusual = predictor.IsUnusual(values[0]),
+            Map = map.IsEmpty ? null : [.. map.ToArray().Select(static error => (double)error).Chunk(predictor.MapShape[1])],
+        };
     }
 }

@@ -35,7 +35,8 @@ internal static class Figures
 
     /// <summary>Formats the score of a round's model. Of an own loop, only the numbers that it gives are named.</summary>
     public static string Score(JobSpec job, RoundResult? round) =>
-        job.Model is not { ScoresItself: true } ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
+        job.Model is { IsSolved: true } && round?.EvaluationRows is null ? "no score"
+        : job.Model is not { ScoresItself: true } ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
         : round is { EvaluationRows: not null } ? OfLoop(round.Accuracy, round.Loss, round.Metrics, round.EvaluationRows)
         : "no score";
 

@@ -114,6 +114,7 @@ internal static class RunVerb
         if (results.Results.Count > 0)
         {
             Write(results, request, plan, made, parts, streams.Output);
+            parts.Tool?.SaveMaps(progressOutput, plan.Job, request.Out, results, cancellationToken);
         }
         else
         {
@@ -176,9 +177,10 @@ internal static class RunVerb
     {
         parts.Tool?.ShowRounds(output, result);
         var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
+        var rounds = result.Rounds.Count == 1 ? "1 round" : $"{result.Rounds.Count} rounds";
         output.WriteLine(
             $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: "
-                + (last is { Round: 0 } ? $"{result.State} without training, " : $"{result.State} after {result.Rounds.Count} rounds, ")
+                + (last is { Round: 0 } ? $"{result.State} without training, " : $"{result.State} after {rounds}, ")
                 + Figures.Score(job, last)
         );
         if (result is not { FormerAccuracy: null, FormerNumbers: null })

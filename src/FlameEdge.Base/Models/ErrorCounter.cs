@@ -31,10 +31,17 @@ internal sealed class ErrorCounter
     }
 
     /// <summary>The sums of at least one row; none if an error was not finite.</summary>
-    /// <param name="baseline">The errors of a simple model on the same rows. Without one, the model's own errors are used.</param>
-    public IReadOnlyList<NumberSums> ToSums(MomentsCounter? baseline)
+    /// <param name="baseline">The errors of a simple model on the same rows.</param>
+    public IReadOnlyList<NumberSums> ToSums(MomentsCounter baseline)
     {
-        var simple = (baseline ?? _errors).ToMoments();
+        var simple = baseline.ToMoments();
         return IsFinite ? [new(_errors.ToMoments(), simple, null, simple, null) { Spread = ErrorSpread.Of(_steps) }] : [];
+    }
+
+    /// <summary>The score of at least one picture, whose error is the largest value of its map.</summary>
+    public EvaluationResult ToScoreOfPatches()
+    {
+        IReadOnlyList<NumberSums> sums = [.. ToSums(_errors).Select(static one => one with { AreOfPatches = true })];
+        return new((int)_count, 0, Mean) { Sums = sums, Numbers = NumberSums.ScoresOf(sums, [DataDescription.Reconstruction]) };
     }
 }

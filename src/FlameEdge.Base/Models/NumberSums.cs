@@ -22,6 +22,10 @@ internal sealed record NumberSums(
     /// <summary>The rows by their error, for an autoencoder; otherwise null.</summary>
     public ErrorSpread? Spread { get; init; }
 
+    /// <summary>True for the errors of good parts from patches. No simpler model gives such errors, so they have no baseline.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AreOfPatches { get; init; }
+
     /// <summary>The score of each label. Many labels have no matrices, which every checkpoint would have to store.</summary>
     public static IReadOnlyList<NumberScore> ScoresOf(IReadOnlyList<NumberSums> sums, IReadOnlyList<NumberLabel> labels) =>
         [
@@ -42,6 +46,7 @@ internal sealed record NumberSums(
         )
         {
             Spread = other.Spread is null ? null : Spread?.Plus(other.Spread),
+            AreOfPatches = AreOfPatches && other.AreOfPatches,
         };
 
     /// <summary>True if each sum covers the given number of rows.</summary>
@@ -62,6 +67,11 @@ internal sealed record NumberSums(
             Mean = ErrorOf(FromMean),
             Last = FromLast is null ? null : ErrorOf(FromLast),
         };
+        if (AreOfPatches && Spread is not null)
+        {
+            return new(NumberScore.Patch, Errors.Count, Errors.Mean, Errors.RootMeanSquare) { Limit = Spread.Limit(), Spread = Spread };
+        }
+
         if (Spread is not null)
         {
             return score with

@@ -12,6 +12,9 @@ namespace FlameEdge.Rounds;
 /// <param name="R2">Share of the value's variance that the model explains, at most 1. Missing if all values are equal.</param>
 public sealed record NumberScore(string Label, string? Unit, long Rows, double Mae, double Rmse, double? R2)
 {
+    /// <summary>The label of the errors of good parts that are learned from patches.</summary>
+    internal const string Patch = "patch";
+
     // Messages omit null members, and their readers reject a message that lacks a constructor parameter.
     [JsonConstructor]
     internal NumberScore(string label, long rows, double mae, double rmse)
@@ -31,7 +34,7 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     /// </summary>
     public ClassScore? Class { get; init; }
 
-    /// <summary>With <c>predict: input</c>: the error that 99 % of the scored rows do not exceed. A row's error is a mean square.</summary>
+    /// <summary>With <c>predict: input</c>: the error that 99 % of the scored rows do not exceed.</summary>
     public double? Limit { get; init; }
 
     /// <summary>With <c>predict: input</c>: the scored rows by their error. Only the newest round has it.</summary>
@@ -47,6 +50,9 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     /// </summary>
     [JsonIgnore]
     public string? Doubt => Simpler() is var (name, error) ? $"{Label}: error {Error}, no better than {name} ({Text(error)})" : null;
+
+    /// <summary>True for the errors of good parts that are learned from patches.</summary>
+    internal bool IsOfPatches => this is { Label: Patch, Limit: not null };
 
     /// <summary>A short summary, such as <c>power error 0.31 kW</c>.</summary>
     public override string ToString() => $"{Label} error {Error}";

@@ -13,7 +13,10 @@ internal static class ExportWarning
     {
         try
         {
-            if (job.Model is { Kind: "onnx", IsOnlyScored: false } model && ExportDoubts.Of(TrainableFile.Read(model), model) is { } doubts)
+            if (
+                job.Model is { Kind: "onnx", IsOnlyScored: false, IsSolved: false } model
+                && ExportDoubts.Of(TrainableFile.Read(model), model) is { } doubts
+            )
             {
                 error.WriteLine($"warning: {PlainText.Of(doubts)}");
             }

@@ -24,6 +24,15 @@ internal static class NumberTable
             return;
         }
 
+        if (numbers is [{ IsOfPatches: true } patches])
+        {
+            output.WriteLine(
+                $"A picture is unusual if its error is above {Text(patches.Limit)}. "
+                    + $"Of the {patches.Rows} scored pictures, at most 1 % are, and their mean error is {Text(patches.Mae)}."
+            );
+            return;
+        }
+
         var table = Terminal.Table("value", "unit", "rows", "mean error", "root mean square", "R²", "the mean's error", "the last value's");
         foreach (var number in NumberSummary.Brief(numbers))
         {

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Maps;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Data.Csv.Times;
@@ -49,6 +50,11 @@ internal static class ModelPredictVerb
             Description = "the form of the times in an export with a row for each tag, such as 'dd/MM/yyyy HH:mm'",
             HelpName = "FORMAT",
         };
+        var maps = new Option<string?>("--maps")
+        {
+            Description = "for a model of good parts: a new folder for each picture with its unusual places marked",
+            HelpName = "FOLDER",
+        };
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
@@ -57,9 +63,11 @@ internal static class ModelPredictVerb
         verb.Add(like);
         verb.Add(mark);
         verb.Add(times);
+        verb.Add(maps);
         verb.SetAction(parsed =>
         {
             using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
+            var drawn = parsed.GetValue(maps) is { } folder ? new PredictedMaps(predictor, folder) : null;
             var decimalMark = parsed.GetValue(mark)?[0];
             using var tables = new TemporaryTables(ExportUse.Learning);
             var options = OptionsOf(predictor.Description, decimalMark, parsed.GetValue(times));
@@ -68,6 +76,7 @@ internal static class ModelPredictVerb
             var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
+            drawn?.Follow(prediction);
             var output = parsed.InvocationConfiguration.Output;
             var error = parsed.InvocationConfiguration.Error;
             WriteLines(error, tables.Notes.Concat(file.Warnings).Append(prediction.FewRows).OfType<string>());
@@ -75,23 +84,28 @@ internal static class ModelPredictVerb
             // In a file or a pipe the cells are data, and keep all their characters.
             Action<TextWriter, FilePrediction> write = parsed.GetValue(format) == "json" ? PredictedJson.Write : PredictedCsv.Write;
             write(Terminal.Is(output) ? output : PlainWriter.Unwrapped(output), prediction);
-            WriteLines(error, new[] { prediction.Gaps, prediction.Unusual, prediction.NotTested }.OfType<string>());
-            if (prediction.Matrix is { } matrix)
-            {
-                ClassTable.Write(error, matrix);
-            }
-
-            if (prediction.FileMatrix is { } files)
-            {
-                var accuracy = Figures.Score((double)files.Right / files.Rows);
-                error.WriteLine($"accuracy {accuracy} on {files.Rows} {(files.Rows == 1 ? "file" : "files")}, by the column fileClass");
-            }
-
-            NumberTable.Write(error, prediction.Numbers);
-
+            WriteTotals(error, prediction);
+            WriteLines(error, drawn?.Lines ?? []);
             return ExitCode.Ok;
         });
         return verb;
+    }
+
+    private static void WriteTotals(TextWriter error, FilePrediction prediction)
+    {
+        WriteLines(error, new[] { prediction.Gaps, prediction.Unusual, prediction.NotTested }.OfType<string>());
+        if (prediction.Matrix is { } matrix)
+        {
+            ClassTable.Write(error, matrix);
+        }
+
+        if (prediction.FileMatrix is { } files)
+        {
+            var accuracy = Figures.Score((double)files.Right / files.Rows);
+            error.WriteLine($"accuracy {accuracy} on {files.Rows} {(files.Rows == 1 ? "file" : "files")}, by the column fileClass");
+        }
+
+        NumberTable.Write(error, prediction.Numbers);
     }
 
     // An export may need the form that the model's job states.

@@ -95,7 +95,6 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                 message.Body.Length <= MaxBytes
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
                     is { Rows: >= 0 and <= MaxRows, Right: >= 0, NonFiniteRows: >= 0 } score
-                && (score.Rows > 0 || message.Round == 0)
                 && score.Right <= score.Rows
                 && score.NonFiniteRows <= score.Rows
                 && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)

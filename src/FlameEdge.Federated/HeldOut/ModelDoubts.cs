@@ -31,7 +31,7 @@ internal static class ModelDoubts
         [.. DataDoubts.OfStart(context), .. OfLoss(context.Job, last, start), .. OfChange(context.Job, last), .. OfLast(context, last)];
 
     private static string[] OfLoss(JobSpec job, RoundResult? last, StartScore? start) =>
-        last is not null && IsJudged(job) && WorseEnd.Of(start, last) is { } doubt ? [doubt] : [];
+        last is not null && IsJudged(job) && WorseEnd.Of(start, last, job.Model is { IsSolved: true }) is { } doubt ? [doubt] : [];
 
     private static IReadOnlyList<string> OfLast(RoleContext context, RoundResult? last)
     {
@@ -128,7 +128,14 @@ internal static class ModelDoubts
             .. NumberSummary.Doubts(numbers is null or [{ Limit: not null }] ? [] : numbers),
             Unexplained(numbers ?? []),
         ];
-        if (rows < MinRows)
+        if (numbers is [{ IsOfPatches: true, Rows: < MinRows and var pictures }])
+        {
+            doubts.Add(
+                $"the limit is unsafe, because only {pictures} {(pictures == 1 ? "picture sets" : "pictures set")} it, so the model may miss "
+                    + $"defects or mark good parts: hold out at least {MinRows} good parts, such as 20 % of {5 * MinRows}"
+            );
+        }
+        else if (rows < MinRows)
         {
             doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
         }

@@ -13,27 +13,29 @@ internal static class WorseEnd
     private const double OtherRows = 0.1;
     private const string Worse = "the run ends worse than it began";
     private const string Remedy = "keep the former model, and check the labels or lower training.learningRate";
+    private const string RemedyOfSolved = "keep the former model, and check the new rows and their labels";
 
     /// <summary>The warning; null if the last model is not worse beyond chance, or if the scores cannot be compared.</summary>
-    public static string? Of(StartScore? start, RoundResult last)
+    public static string? Of(StartScore? start, RoundResult last, bool isSolved = false)
     {
         if (start is not { Rows: > 0 } || last.EvaluationRows is not { } rows || Math.Abs(rows - start.Rows) > OtherRows * start.Rows)
         {
             return null;
         }
 
+        var remedy = isSolved ? RemedyOfSolved : Remedy;
         if (start.Accuracy is { } before && last.Accuracy is { } after)
         {
             var both = (before + after) / 2;
             return IsBeyondChance(before - after, 2 * both * (1 - both), rows)
-                ? string.Create(CultureInfo.InvariantCulture, $"{Worse}, with accuracy {after:0.00#} after {before:0.00#}: {Remedy}")
+                ? string.Create(CultureInfo.InvariantCulture, $"{Worse}, with accuracy {after:0.00#} after {before:0.00#}: {remedy}")
                 : null;
         }
 
         return (start.Numbers ?? [])
             .Zip(NumberSummary.Brief(last.Numbers ?? []))
             .Where(pair => IsBeyondChance(pair.Second.Mae - pair.First.Mae, VarianceOf(pair.First) + VarianceOf(pair.Second), rows))
-            .Select(static pair => $"{Worse}, with {pair.Second} after {pair.First.Error}: {Remedy}")
+            .Select(pair => $"{Worse}, with {pair.Second} after {pair.First.Error}: {remedy}")
             .FirstOrDefault();
     }
 

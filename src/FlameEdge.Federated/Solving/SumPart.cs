@@ -20,7 +20,7 @@ internal sealed class SumPart(LocalModel local, ISummingTrainer trainer) : Train
         local.Trainer.Load(round.Received.Span);
         trainer.Sum(local.Rows, sums, cancellationToken);
         return Math.Abs(TensorPrimitives.MaxMagnitude<float>(sums)) <= local.Context.Job.Rounds.LargestValue
-            ? new(local.Rows.Count, Math.Min(1, local.Rows.Count), 0)
+            ? new(local.Rows.Count, Math.Min(1, local.Rows.Count), double.NaN) // Sums have no loss.
             : throw new DatasetException(
                 $"the network's features of '{local.Rows.Name}' are not finite, or their squares exceed rounds.largestValue. "
                     + "Give the rows the scale that the network was trained with, or raise that key"

@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
@@ -22,6 +23,7 @@ internal static class FileModel
     public static ClassifierModel Open(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount, PredictionKind predicts)
     {
         var file = TrainableFile.Read(spec);
+        PatchNetwork.RefuseLearned(file.Graph);
         if (spec.IsSolved)
         {
             file = file with { Graph = EvaluationForm.Of(file.Graph), Weights = [] };

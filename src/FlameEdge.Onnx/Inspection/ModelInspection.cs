@@ -6,6 +6,7 @@ using FlameEdge.Onnx.Gradients;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Onnx.Training;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -23,7 +24,7 @@ public static class ModelInspection
         var (graph, trainables, _) = file;
         var doubts = ExportDoubts.Of(file, spec: null);
         var buffers = Buffers(graph);
-        var obstacle = Obstacle(graph, trainables);
+        var obstacle = PatchNetwork.ObstacleOf(graph) ?? Obstacle(graph, trainables);
         var types = TypesOf(graph, ref obstacle);
         var nodes = Nodes(graph, trainables, buffers, types);
         return new ModelReport

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -63,6 +64,9 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
     /// <summary>The file's bytes if it is a <c>predictor.onnx</c>; otherwise null.</summary>
     public byte[]? Predictor { get; }
 
+    /// <summary>True if the model has learned good parts from patches.</summary>
+    public bool GivesMap => _graph.Places is not null;
+
     /// <summary>The description for a predictor that answers as the file does.</summary>
     public DataDescription Describe(DataDescription rows) =>
         _givesUnits && rows.Measured is { } labels ? rows with { Measured = [.. labels.Select(static label => label.InOwnUnit())] } : rows;
@@ -95,6 +99,11 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
         using var call = _calls.Enter();
         data.RequireFit(_session.Width, _outputs, _training.PredictsNumbers);
         _graph.Codes?.Require(data);
+        if (GivesMap && data.Count > 0)
+        {
+            return EvaluateMaps(data, cancellationToken);
+        }
+
         var score = new ScoreCounter(_training, _outputs);
         var rowsAtOnce = Scoring.RowsAtOnce(_session.Width);
         float[] buffer = [];
@@ -119,4 +128,17 @@ internal sealed class ScoredFile : ITrainer, IModelExporter
 
     /// <inheritdoc/>
     public void Dispose() => _calls.Close();
+
+    private EvaluationResult EvaluateMaps(Dataset data, CancellationToken cancellationToken)
+    {
+        var errors = new ErrorCounter();
+        float[] buffer = [];
+        for (var row = 0; row < data.Count; row++)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            errors.Add(TensorPrimitives.Max<float>(_session.Run(data.RowsAt(row, 1, ref buffer), 1)));
+        }
+
+        return errors.ToScoreOfPatches();
+    }
 }

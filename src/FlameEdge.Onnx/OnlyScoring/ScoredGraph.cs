@@ -3,6 +3,7 @@ using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Topology;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -21,6 +22,9 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
     // Keeps the logarithm of a probability of 0 finite.
     private const float LeastProbability = 1e-30f;
 
+    /// <summary>The places of the map, if the model has learned good parts. Its output is then [N, rows, columns].</summary>
+    public int? Places { get; private init; }
+
     /// <summary>Takes ownership of a model, and fits it to the rows.</summary>
     /// <param name="name">The model's name in errors.</param>
     /// <exception cref="ModelMismatchException">The model takes other rows, or has other outputs.</exception>
@@ -32,9 +36,11 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         }
 
         var described = ModelMetadata.DescriptionOf(model);
+        var map = predicts == PredictionKind.Input ? PatchNetwork.MapShapeOf(model.Graph) : null;
         if (described is { IsPredictor: true })
         {
             CutPreparation(model.Graph, name, described.Description.SampleShape);
+            EndAt(model.Graph, map is null ? Logits : PatchNetwork.Map);
         }
 
         SpareOutputs.Show(model.Graph);
@@ -48,6 +54,13 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         var codes = WholeNumbers.Takes(input) ? WholeNumbers.AddCast(graph) : null;
         var layout = SampleLayout.Fit(graph, input, sampleShape);
         graph = EvaluationForm.Of(graph);
+        if (map is [var rows, var columns])
+        {
+            var mapped = new ScoredGraph(graph.Model, layout.Shape, codes) { Places = rows * columns };
+            mapped.State([rows, columns]);
+            return mapped;
+        }
+
         var output = FileModel.LogitsOf(graph);
 
         // scikit-learn puts the probabilities of each row into a table.
@@ -103,7 +116,6 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         graph.Node.Remove(last);
         graph.Input.Clear();
         graph.Input.Add(GraphWriter.ValueInfo(last.Output[0], DataType.Float, ["N", .. sampleShape.Cast<object>()]));
-        EndAt(graph, Logits);
     }
 
     private static void EndAt(GraphProto graph, string output)

@@ -33,12 +33,13 @@ internal sealed class ScoredSession(ScoredGraph graph, string name, int outputs,
     /// <exception cref="ModelMismatchException">The model cannot run.</exception>
     public long[] OutputSizes() => Answer(MadeRows(), TrialRows).Sizes;
 
-    /// <summary>The outputs for these rows, [count, outputs].</summary>
+    /// <summary>The outputs for these rows, [count, outputs]; or their maps.</summary>
     /// <exception cref="ModelMismatchException">The model cannot run, or has another number of outputs.</exception>
     public float[] Run(ReadOnlyMemory<float> rows, int count)
     {
         var (sizes, values) = Answer(rows, count);
-        return sizes is [var width] && width == outputs ? values : throw OtherOutputs(values.Length / count);
+        var fits = graph.Places is { } places ? values.Length == (long)count * places : sizes is [var width] && width == outputs;
+        return fits ? values : throw OtherOutputs(values.Length / count);
     }
 
     public void Dispose()

@@ -5,6 +5,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting.Modules;
+using FlameEdge.Onnx.Solving;
 using FlameEdge.Onnx.Training;
 using Microsoft.ML.OnnxRuntime;
 
@@ -59,6 +60,14 @@ public sealed class Predictor : IDisposable
             : Description.ScoredLabels.Count > 0 ? PredictorGraph.Values
             : "probabilities",
         ];
+        MapShape =
+            Description.PredictsInput
+            && _module is null
+            && _session.OutputMetadata.GetValueOrDefault(PatchNetwork.Map)
+                is { IsTensor: true, Dimensions: [_, > 0 and var down, > 0 and var across] } map
+            && map.ElementType == typeof(float)
+                ? [down, across]
+                : [];
         _calls = new(this, Free);
     }
 
@@ -75,6 +84,9 @@ public sealed class Predictor : IDisposable
     /// <remarks>An autoencoder gives <c>error</c>. A model of <c>predict: classes</c> gives the probability of each class.</remarks>
     public IReadOnlyList<NumberLabel> Labels =>
         field ??= Description.PredictsInput ? [new(PredictorGraph.Error, null, 0, 1)] : Description.ScoredLabels;
+
+    /// <summary>The rows and columns of a picture's map, if the model has learned good parts from patches; otherwise empty.</summary>
+    public IReadOnlyList<int> MapShape { get; }
 
     /// <summary>How long after a row's time the predicted value applies. Null if the value applies at the row's own time.</summary>
     public TimeSpan? Ahead => Description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
@@ -122,7 +134,7 @@ public sealed class Predictor : IDisposable
     /// <exception cref="ModelMismatchException">
     /// The file is damaged: it cannot run, or its class names do not match its outputs.
     /// </exception>
-    /// <exception cref="InvalidOperationException">The model predicts measured values. Use <see cref="PredictNumbers"/>.</exception>
+    /// <exception cref="InvalidOperationException">The model predicts measured values. Use <see cref="PredictNumbers(MeasuredRows)"/>.</exception>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows) => Predict(rows, out _);
 
     /// <summary>
@@ -158,6 +170,19 @@ public sealed class Predictor : IDisposable
     /// <exception cref="InvalidOperationException">The model predicts classes. Use <see cref="Predict(MeasuredRows)"/>.</exception>
     public float[] PredictNumbers(MeasuredRows rows) =>
         Labels.Count > 0 ? Run(rows) : throw new InvalidOperationException("the model gives classes, not measured values");
+
+    /// <summary>Predicts the error of each picture, and where it is unusual.</summary>
+    /// <param name="rows">The pictures.</param>
+    /// <param name="maps">
+    /// [rows, <see cref="MapShape"/>]: the error at each place, from the top left. A picture's error is the largest of these. Empty if the
+    /// model has no map.
+    /// </param>
+    /// <inheritdoc cref="PredictNumbers(MeasuredRows)"/>
+    public float[] PredictNumbers(MeasuredRows rows, out float[] maps)
+    {
+        maps = [];
+        return MapShape.Count == 0 ? PredictNumbers(rows) : Run(rows, [PredictorGraph.Error, PatchNetwork.Map], out maps);
+    }
 
     /// <summary>True if an autoencoder's error is above its limit. Null for other models, without a limit, and for NaN.</summary>
     public bool? IsUnusual(float error) => Origin.Limit is { } limit && !float.IsNaN(error) ? error > (float)limit : null;
@@ -211,8 +236,11 @@ public sealed class Predictor : IDisposable
         return float.IsNaN(probabilities[best]) ? new(-1, "", 0) : new(best, Classes[best], probabilities[best]);
     }
 
-    private float[] Run(MeasuredRows rows)
+    private float[] Run(MeasuredRows rows) => Run(rows, _output, out _);
+
+    private float[] Run(MeasuredRows rows, string[] names, out float[] maps)
     {
+        maps = [];
         using var call = _calls.Enter();
         if (rows.Count == 0)
         {
@@ -222,9 +250,10 @@ public sealed class Predictor : IDisposable
         using var inputs = _inputs.Of(rows, _figures);
         try
         {
-            using var results = _session.Run(_options, inputs.Values, _output);
+            using var results = _session.Run(_options, inputs.Values, names);
             var outputs = new float[rows.Count * OutputCount];
             Finish(results[0], rows.Count, outputs);
+            maps = names.Length > 1 ? MapsOf(results[1], rows.Count) : [];
             return outputs;
         }
         catch (OnnxRuntimeException error)
@@ -232,6 +261,11 @@ public sealed class Predictor : IDisposable
             throw CannotRun(error);
         }
     }
+
+    private float[] MapsOf(OrtValue result, int rows) =>
+        result.GetTensorDataAsSpan<float>() is var values && values.Length == (long)rows * MapShape[0] * MapShape[1]
+            ? values.ToArray()
+            : throw ModelFile.Damaged(_name, "its map has another size than it states");
 
     private void Finish(OrtValue result, int rows, Span<float> outputs)
     {

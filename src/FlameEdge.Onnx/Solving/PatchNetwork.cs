@@ -20,6 +20,9 @@ internal sealed record PatchNetwork(ForwardGraph Graph, IReadOnlyList<int> Sampl
     /// <summary>The output of a learned model: each place's distance from good parts, as a multiple of its usual distance.</summary>
     public const string Map = "map";
 
+    /// <summary>What to do in place of training a learned model further.</summary>
+    public const string Remedy = "Learn anew from the old and the new pictures, without this file; or only score it, with rounds.count=0";
+
     private const string Patches = "patches";
     private const int MaxValues = 1 << 20;
 
@@ -28,6 +31,7 @@ internal sealed record PatchNetwork(ForwardGraph Graph, IReadOnlyList<int> Sampl
     public static PatchNetwork Of(ModelSpec spec, IReadOnlyList<int> sampleShape)
     {
         var graph = EvaluationForm.Of(TrainableFile.Read(spec).Graph);
+        RefuseLearned(graph);
         var layout = SampleLayout.Fit(graph, FileModel.InputOf(graph), sampleShape);
         var name = (graph.Graph.Output.FirstOrDefault(static output => output.Name == Patches) ?? graph.Graph.Output[0]).Name;
         if (
@@ -48,6 +52,28 @@ internal sealed record PatchNetwork(ForwardGraph Graph, IReadOnlyList<int> Sampl
         ClassifierHead.DropUnread(graph.Graph);
         SharedWeights.ShareIfLarge(graph.Model);
         return new(new(graph.Model, graph.Name), layout.Shape, channels, rows, columns);
+    }
+
+    /// <summary>The rows and columns of the map of a model that has learned good parts; null for any other model.</summary>
+    public static int[]? MapShapeOf(GraphProto graph) =>
+        graph.Name == Map
+        && graph.Output.FirstOrDefault(static output => output.Name == Map)?.Type?.TensorType?.Shape?.Dim
+            is [_, { DimValue: > 0 and <= MaxValues and var rows }, { DimValue: > 0 and <= MaxValues and var columns }]
+        && rows * columns <= MaxValues
+            ? [(int)rows, (int)columns]
+            : null;
+
+    /// <summary>Why a model that has learned good parts cannot learn further; null for any other model.</summary>
+    public static string? ObstacleOf(ForwardGraph graph) =>
+        MapShapeOf(graph.Graph) is null ? null : $"{graph.Name} has learned good parts from sums, and cannot learn further. {Remedy}";
+
+    /// <exception cref="ModelMismatchException">The model has learned good parts.</exception>
+    public static void RefuseLearned(ForwardGraph graph)
+    {
+        if (ObstacleOf(graph) is { } obstacle)
+        {
+            throw new ModelMismatchException(obstacle);
+        }
     }
 
     /// <summary>The network with <see cref="UsualPatches.MapOf"/> behind it. It gives <see cref="Map"/> [N, rows, columns].</summary>

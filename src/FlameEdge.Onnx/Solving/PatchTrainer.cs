@@ -1,7 +1,6 @@
 using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using FlameEdge.Models;
-using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Frozen;
 using FlameEdge.Onnx.Graphs;
@@ -109,8 +108,7 @@ internal sealed class PatchTrainer : ITrainer, ISummingTrainer, IModelExporter, 
         }
 
         _layers.Rest();
-        var sums = errors.ToSums(baseline: null);
-        return new(data.Count, 0, errors.Mean) { Sums = sums, Numbers = NumberSums.ScoresOf(sums, [DataDescription.Reconstruction]) };
+        return errors.ToScoreOfPatches();
     }
 
     public void Export(string path)

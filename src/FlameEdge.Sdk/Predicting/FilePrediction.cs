@@ -39,6 +39,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
 
     public IMeasuredRows File => file;
 
+    /// <summary>Is called for each row, when it is predicted.</summary>
+    public Action<PredictedRow>? OnRow { get; set; }
+
     /// <summary>True if each row also gets the class of its whole recording.</summary>
     public bool HasFileClass => _votes is not null;
 
@@ -110,7 +113,14 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     }
 
     /// <summary>Each row with its cells and its prediction. Enumerate it only once.</summary>
-    public IEnumerable<PredictedRow> Rows() => IsOfNumbers ? WithNumbers() : _votes?.AddTo(WithClasses()) ?? WithClasses();
+    public IEnumerable<PredictedRow> Rows()
+    {
+        foreach (var row in IsOfNumbers ? WithNumbers() : _votes?.AddTo(WithClasses()) ?? WithClasses())
+        {
+            OnRow?.Invoke(row);
+            yield return row;
+        }
+    }
 
     /// <summary>The picture or recording of a row; null for tables and arrays.</summary>
     public ClassFile? FileOf(int row) => (file as MeasuredSamples)?.FileOf(row);
@@ -122,7 +132,8 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
         foreach (var (first, count) in Batches(file))
         {
             var rows = file.Rows(first, count);
-            var values = predictor.PredictNumbers(rows);
+            var values = predictor.PredictNumbers(rows, out var maps);
+            var places = maps.Length / count;
             for (var at = 0; at < count && cells.MoveNext(); at++)
             {
                 float[] own = values[(at * width)..((at + 1) * width)];
@@ -157,7 +168,11 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
                     _marked.Add(source, isMarked);
                 }
 
-                yield return new PredictedRow(first + at, cells.Current, default, default, own) { IsUnusual = isUnusual };
+                yield return new PredictedRow(first + at, cells.Current, default, default, own)
+                {
+                    IsUnusual = isUnusual,
+                    Map = maps.AsMemory(at * places, places),
+                };
             }
         }
     }

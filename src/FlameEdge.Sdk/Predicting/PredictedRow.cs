@@ -19,6 +19,9 @@ internal readonly record struct PredictedRow(
     /// <inheritdoc cref="FlameEdge.Prediction.IsUnusual"/>
     public bool? IsUnusual { get; init; }
 
+    /// <summary>The error at each place of a picture, row by row; empty if the model has no map.</summary>
+    public ReadOnlyMemory<float> Map { get; init; }
+
     /// <inheritdoc cref="FlameEdge.Prediction.FileClass"/>
     public string? FileClass { get; init; }
 }

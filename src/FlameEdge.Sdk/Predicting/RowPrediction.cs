@@ -32,6 +32,11 @@ internal sealed class RowPrediction(Predictor predictor)
     /// <summary>The prediction for values in the model's order.</summary>
     public Prediction Of(ReadOnlySpan<float> numbers, ReadOnlySpan<string> texts)
     {
+        if (predictor.MapShape.Count > 0 && texts.IsEmpty)
+        {
+            return Prediction.OfValues(predictor, predictor.PredictNumbers(new(1, numbers.ToArray(), []), out var map), map);
+        }
+
         var rented = ArrayPool<float>.Shared.Rent(predictor.OutputCount);
         try
         {

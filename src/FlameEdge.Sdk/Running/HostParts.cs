@@ -73,6 +73,9 @@ internal sealed record ToolParts
     /// <summary>Prints the sites of a Canoe job that have ended in a run.</summary>
     public required Action<TextWriter, JobPlan, RunRequest, IReadOnlyList<EndedSite>> ShowSites { get; init; }
 
+    /// <summary>Saves a few maps of good parts in the folder of the results, and names them.</summary>
+    public required Action<TextWriter, JobSpec, string, RunResults, CancellationToken> SaveMaps { get; init; }
+
     /// <summary>The plots of a result, each with a file name and an action that writes it to a path.</summary>
     public required Func<JobResult, IEnumerable<(string Name, Action<string> Write)>> Plots { get; init; }
 }

@@ -22,6 +22,9 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
     private const string NoLimit =
         "a predictor gives errors without a limit, because no scored rows have set one; add holdOut: 20% to the dataset";
 
+    private const string KeptLimit =
+        "predictor.onnx keeps its own limit; to let these pictures set a new one, score the model.onnx beside it";
+
     /// <summary>The limit of an autoencoder, from the scores of its last round; null for other models.</summary>
     public static double? LimitOf(IReadOnlyList<RoundResult> rounds) => rounds is [.., { Numbers: [var score] }] ? score.Limit : null;
 
@@ -33,7 +36,7 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
     public static ModelFiles Of(JobSpec job, DataDescription? description, ScoredFile file, ModelOrigin origin)
     {
         var made = Of(job, description is null ? null : file.Describe(description), file.Export(), default, origin);
-        return file.Predictor is { } given ? new(made.Network, given, []) : made;
+        return file.Predictor is { } given ? new(made.Network, given, file.GivesMap ? [KeptLimit] : []) : made;
     }
 
     /// <summary>Builds the files. If a model cannot be written, the result has a note and the job does not fail.</summary>

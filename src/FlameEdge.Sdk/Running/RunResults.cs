@@ -39,6 +39,8 @@ internal sealed class RunResults(
     /// <summary>The plot of the feature importance of trees.</summary>
     public const string ImportanceFile = "importance.png";
 
+    private static readonly string[] s_curves = ["accuracy.png", "loss.png", "error.png"];
+
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, EndedSite> _sites = [];
 
@@ -148,12 +150,7 @@ internal sealed class RunResults(
                 $"{place}predictor",
                 files
             );
-            WriteOrRemove(place + ImportanceFile, null, files);
-            foreach (var (name, write) in plots?.Invoke(result) ?? [])
-            {
-                Produce(place + name, write, files);
-            }
-
+            WritePlots(result, place, files);
             Write($"{place}result.json", JsonSerializer.SerializeToUtf8Bytes(result, RoundsJson.Default.JobResult), files);
             Files = [.. files, .. Files];
             Results = [.. Results, result];
@@ -206,6 +203,22 @@ internal sealed class RunResults(
             file.Lack is null ? null : $"it has no {SiteFile.Predictor}, because {file.Lack}",
         ];
         return string.Join("; ", parts.OfType<string>());
+    }
+
+    // A solved model has only one score, which makes no curve.
+    private void WritePlots(JobResult result, string place, List<string> files)
+    {
+        var isSolved = plan.Job.Model is { IsSolved: true } || result.Rounds is [.., { Numbers: [{ IsOfPatches: true }] }];
+        var skipped = isSolved ? s_curves : [];
+        foreach (var name in skipped.Append(ImportanceFile))
+        {
+            WriteOrRemove(place + name, null, files);
+        }
+
+        foreach (var (name, write) in (plots?.Invoke(result) ?? []).Where(plot => !skipped.Contains(plot.Name)))
+        {
+            Produce(place + name, write, files);
+        }
     }
 
     private ModelOrigin OriginOf(ParameterSet model, int round) => new(plan.Job.Name.Value, round, model.ContentHash());

@@ -1,3 +1,4 @@
+using FlameEdge.Cli.Maps;
 using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Predicting;
@@ -5,7 +6,7 @@ using FlameEdge.Predicting;
 
 namespace FlameEdge.Cli.CsvRunning.GoodParts;
 
-/// <summary>Tries a new autoencoder on the test folders of its sites, as <c>model predict</c> would.</summary>
+/// <summary>Tries a new model of good parts on the test folders of its sites, as <c>model predict</c> would.</summary>
 internal sealed class PartTrial(IReadOnlyList<PartFolders> sites)
 {
     /// <summary>Writes how many defects the predictor in this file finds, and how many good parts it marks.</summary>
@@ -19,12 +20,13 @@ internal sealed class PartTrial(IReadOnlyList<PartFolders> sites)
 
         using var predictor = Predictor.Open(model);
         var marked = new MarkedFiles();
+        var maps = new RunMaps(predictor, "test");
         foreach (var (site, test) in sites.SelectMany(static site => site.Tests, static (site, test) => (site, test)))
         {
             try
             {
                 output.WriteLine(
-                    $"{test}: {Count(predictor, site, test, marked, output) ?? "not counted, because the model has no limit"}"
+                    $"{test}: {Count(predictor, site, test, marked, maps, output) ?? "not counted, because the model has no limit"}"
                 );
             }
             catch (DatasetException fault)
@@ -38,9 +40,11 @@ internal sealed class PartTrial(IReadOnlyList<PartFolders> sites)
         {
             output.WriteLine(line);
         }
+
+        maps.Save(output, Path.GetDirectoryName(model) ?? string.Empty);
     }
 
-    private static string? Count(Predictor predictor, PartFolders site, string test, MarkedFiles marked, TextWriter output)
+    private static string? Count(Predictor predictor, PartFolders site, string test, MarkedFiles marked, RunMaps maps, TextWriter output)
     {
         var files = MeasuredSamples.Read(test, predictor.Description);
         foreach (var warning in files.Warnings)
@@ -56,6 +60,7 @@ internal sealed class PartTrial(IReadOnlyList<PartFolders> sites)
             if (row.IsUnusual is { } isUnusual && prediction.FileOf(at) is { } file)
             {
                 marked.Add(file with { Class = above ?? file.Class, IsForScoring = true }, isUnusual);
+                maps.Offer(above ?? file.Class ?? string.Empty, file.Path, row);
             }
         }
 

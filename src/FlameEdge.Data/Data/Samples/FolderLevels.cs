@@ -3,6 +3,9 @@ namespace FlameEdge.Data.Samples;
 /// <summary>Finds the level of folders that names the classes. Folders such as <c>train</c> and <c>test</c> name none.</summary>
 internal static class FolderLevels
 {
+    /// <summary>The file that marks a folder of maps, which show where pictures are unusual.</summary>
+    public const string MapsFile = "flame-edge-maps.txt";
+
     private const string Results = "out";
     private static readonly string[] s_learned = ["train", "training"];
     private static readonly string[] s_scored = ["test", "testing", "val", "valid", "validation"];
@@ -10,11 +13,11 @@ internal static class FolderLevels
     /// <summary>True for a class that only a run of version 47035ed8 has, which took such folders for classes.</summary>
     public static bool IsFormerClass(string name) => IsSplit(name) || name == Results;
 
-    /// <summary>True for the folder of a run's results. Its plots are no samples.</summary>
+    /// <summary>True for the folder of a run's results, and for one of maps. Their pictures are no samples.</summary>
     public static bool HasResults(string folder, IEnumerable<FileSystemInfo> entries)
     {
         var isInResults = Path.GetFileName(Path.GetDirectoryName(folder)) == Results;
-        return entries.Any(entry => entry.Name == "events.jsonl" || (isInResults && entry.Name is "job.yaml" or "result.json"));
+        return entries.Any(entry => entry.Name is "events.jsonl" or MapsFile || (isInResults && entry.Name is "job.yaml" or "result.json"));
     }
 
     /// <summary>The level of the folders for learning and for scoring, from 0; null if there are none.</summary>
