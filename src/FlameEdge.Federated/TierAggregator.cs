@@ -191,7 +191,14 @@ public abstract class TierAggregator : IRole
 
     private async Task ScoreAsync(ModelRequest asked, CancellationToken isOver, CancellationToken cancellationToken)
     {
-        if (_scores is not null && await _scores.GatherAsync(asked.Head.Run, asked.Round, isOver) is { } score)
+        if (_scores is null)
+        {
+            return;
+        }
+
+        // Good parts have no score before their last round, and the aggregator above asks only those workers that it has heard from.
+        var sum = await _scores.GatherAsync(asked.Head.Run, asked.Round, isOver);
+        if ((sum ?? (_context.Job.Model is { IsSolved: true } && _scores.HasSenders ? HeldScore.None(asked.Head.Run) : null)) is { } score)
         {
             await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
         }

@@ -29,6 +29,9 @@ public abstract class TopAggregator : IRole
 {
     // Only the last model's score is left, so workers should not wait long for it.
     private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);
+
+    // A solved model runs its network on the held-out rows, which are usually a quarter of those that a round has.
+    private const int RoundPerScore = 4;
     private readonly Checkpoints _checkpoints;
     private readonly RoundHistory _rounds;
     private readonly RoleContext _context;
@@ -425,7 +428,11 @@ public abstract class TopAggregator : IRole
         var outgoing = _writer!.Next(_model!, _modelHash);
         var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
         // A user's loop may need as long for a score as for a round.
-        var wait = HasLoops && Rounds.Deadline > s_lastScore ? Rounds.Deadline : s_lastScore;
+        var needed =
+            HasLoops ? Rounds.Deadline
+            : _context.Job.Model is { IsSolved: true } ? Rounds.Deadline / RoundPerScore
+            : TimeSpan.Zero;
+        var wait = needed > s_lastScore ? needed : s_lastScore;
         if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Maps;
 internal static class MapPicture
 {
     /// <summary>What the colours mean.</summary>
-    public const string Legend = "Red places are above the limit, and yellow ones above 70 % of it. An unusual picture has a red frame.";
+    public const string Legend = "Yellow is near the limit, red above it, and violet far above it. An unusual picture has a red frame.";
 
     // The bounds of the longer side, in pixels.
     private const int ShortestSide = 256;
@@ -21,11 +21,11 @@ internal static class MapPicture
 
     // In multiples of the limit. The largest error of a good part is typically 0.6.
     private const float YellowFrom = 0.7f;
-    private const float DeepestRed = 3;
+    private const float Violet = 100;
 
     // The flaw must stay visible below the colour.
     private const float OpacityAtLimit = 0.3f;
-    private const float MostOpacity = 0.55f;
+    private const float MostOpacity = 0.6f;
 
     /// <summary>The content of a PNG file.</summary>
     /// <param name="path">The picture.</param>
@@ -86,14 +86,16 @@ internal static class MapPicture
 
     private static SKColor Tinted(byte grey, float ofLimit)
     {
+        // A clear flaw lifts a wide area above the limit, so the scale must still rise where the flaw itself is.
+        var depth = ofLimit > 1 ? Math.Min(1, MathF.Log(ofLimit, Violet)) : 0;
         var (green, opacity) = ofLimit switch
         {
-            > 1 => (0, float.Lerp(OpacityAtLimit, MostOpacity, Math.Min(1, (ofLimit - 1) / (DeepestRed - 1)))),
+            > 1 => (0, float.Lerp(OpacityAtLimit, MostOpacity, depth)),
             > YellowFrom => (220, OpacityAtLimit * (ofLimit - YellowFrom) / (1 - YellowFrom)),
             _ => (0, 0f),
         };
-        return new(Mixed(byte.MaxValue), Mixed(green), Mixed(0));
+        return new(Mixed(255 - (135 * depth)), Mixed(green), Mixed(255 * depth));
 
-        byte Mixed(int level) => (byte)MathF.Round(float.Lerp(grey, level, opacity));
+        byte Mixed(float level) => (byte)MathF.Round(float.Lerp(grey, level, opacity));
     }
 }

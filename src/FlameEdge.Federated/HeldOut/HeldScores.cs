@@ -27,6 +27,18 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     public static HeldScores? For(RoleContext context, IChannel channel) =>
         !IsSecret(context.Job) && (context.Job.Model is { ScoresItself: true } || AreHeldElsewhere(context)) ? new(context, channel) : null;
 
+    /// <summary>True if a worker below has shown that it scores models.</summary>
+    public bool HasSenders
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _senders.Count > 0;
+            }
+        }
+    }
+
     /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
 
@@ -45,7 +57,8 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
                 var score = WithSites(HeldScore.Read(arrived.Message), arrived.Worker);
                 lock (_gate)
                 {
-                    _senders.UnionWith(score.Rows > 0 ? [arrived.Worker] : []);
+                    // After round 0, a score without rows comes from a worker that has rows, but no complete model yet.
+                    _senders.UnionWith(score.Rows > 0 || arrived.Message.Round > 0 ? [arrived.Worker] : []);
                     _tally?.Add(arrived.Worker, arrived.Message.Round, score);
                 }
             }

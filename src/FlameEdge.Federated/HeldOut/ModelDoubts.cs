@@ -131,8 +131,8 @@ internal static class ModelDoubts
         if (numbers is [{ IsOfPatches: true, Rows: < MinRows and var pictures }])
         {
             doubts.Add(
-                $"the limit is unsafe, because only {pictures} {(pictures == 1 ? "picture sets" : "pictures set")} it, so the model may miss "
-                    + $"defects or mark good parts: hold out at least {MinRows} good parts, such as 20 % of {5 * MinRows}"
+                $"the limit is unsafe, because only {pictures} {(pictures == 1 ? "picture sets" : "pictures set")} it, so the model may "
+                    + $"miss defects or mark good parts: hold out at least {MinRows} good parts, such as 20 % of {5 * MinRows}"
             );
         }
         else if (rows < MinRows)

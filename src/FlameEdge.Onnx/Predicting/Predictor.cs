@@ -134,7 +134,7 @@ public sealed class Predictor : IDisposable
     /// <exception cref="ModelMismatchException">
     /// The file is damaged: it cannot run, or its class names do not match its outputs.
     /// </exception>
-    /// <exception cref="InvalidOperationException">The model predicts measured values. Use <see cref="PredictNumbers(MeasuredRows)"/>.</exception>
+    /// <exception cref="InvalidOperationException">The model predicts values. Use <see cref="PredictNumbers(MeasuredRows)"/>.</exception>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows) => Predict(rows, out _);
 
     /// <summary>
