@@ -11,13 +11,12 @@ internal sealed class MadeParts(MadeSites sites)
 
     private readonly PortableRandom _random = new(5);
 
-    public string Write(string name, int flaw = 0, int width = 64, int height = 32, int noise = 8)
+    public string Write(string name, int flaw = 0, int width = 64, int height = 32, int light = 0)
     {
         byte[][] lines = [.. Enumerable.Range(0, height).Select(y => Enumerable.Range(0, width).Select(x => LevelAt(x, y)).ToArray())];
         return sites.Write(name, PictureBytes.Grey(lines));
 
-        byte LevelAt(int x, int y) =>
-            (byte)(100 + _random.Below(noise) + ((8 - noise) / 2) + (4 * y / height == 1 && 4 * x / width == 2 ? flaw : 0));
+        byte LevelAt(int x, int y) => (byte)(100 + light + _random.Below(8) + (4 * y / height == 1 && 4 * x / width == 2 ? flaw : 0));
     }
 
     public void WriteGood(string folder, int count)
@@ -25,7 +24,7 @@ internal sealed class MadeParts(MadeSites sites)
         sites.Write("tiny.onnx", TinyNetwork.Content());
         for (var number = 0; number < count; number++)
         {
-            Write($"{folder}/{number:000}.png");
+            Write($"{folder}/{number:000}.png", light: (number % 7) - 3);
         }
     }
 

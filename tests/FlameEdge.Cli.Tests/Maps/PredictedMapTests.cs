@@ -16,12 +16,12 @@ public sealed class PredictedMapTests : IDisposable
     [Theory]
     [InlineData(64, 32, 256, 128)]
     [InlineData(300, 400, 300, 400)]
-    [InlineData(1600, 64, 800, 32)]
+    [InlineData(1600, 128, 800, 64)]
     public async Task A_map_has_the_shape_of_its_picture_and_marks_only_the_flaw(int width, int height, int drawnWidth, int drawnHeight)
     {
         await _parts.LearnAsync(40);
 
-        await _sites.PredictAsync(_parts.Write("new.png", flaw: 40, width, height, noise: 2), "--maps", _sites["maps"]);
+        await _sites.PredictAsync(_parts.Write("new.png", flaw: 40, width, height), "--maps", _sites["maps"]);
 
         using var map = SKBitmap.Decode(_sites["maps/new.map.png"]);
         Assert.Equal((drawnWidth, drawnHeight), (map.Width, map.Height));
@@ -35,10 +35,10 @@ public sealed class PredictedMapTests : IDisposable
     public async Task All_pictures_share_one_scale_and_alike_names_keep_their_own_maps()
     {
         await _parts.LearnAsync(40);
-        _parts.Write("new/a b.png", noise: 2);
-        _parts.Write("new/a-b.png", flaw: 2, noise: 2);
-        _parts.Write("new/a/b.png", flaw: 40, noise: 2);
-        _parts.Write($"new/{new string('x', 250)}.png", noise: 2);
+        _parts.Write("new/a b.png");
+        _parts.Write("new/a-b.png", flaw: 8);
+        _parts.Write("new/a/b.png", flaw: 40);
+        _parts.Write($"new/{new string('x', 250)}.png");
 
         await _sites.PredictAsync(_sites["new"], "--maps", _sites["new/maps"]);
         var again = await _sites.PredictAsync(_sites["new"], "--maps", _sites["new/maps"]);

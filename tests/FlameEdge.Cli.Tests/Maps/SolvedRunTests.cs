@@ -20,10 +20,10 @@ public sealed class SolvedRunTests : IDisposable
     [Fact]
     public async Task Good_parts_get_no_accuracy_no_baseline_and_no_curve()
     {
-        var run = await _parts.LearnAsync(150);
+        var run = await _parts.LearnAsync(125, ", holdOut: 80%");
 
-        Assert.Matches(@"completed after 2 rounds, patch error [\d.]+ on 30 rows", run.Output);
-        Assert.DoesNotMatch("accuracy|reconstruction|the mean's|0 rows  loss 0.0000", run.Output);
+        Assert.Matches(@"completed after 2 rounds, patch error [\d.]+ on 100 rows", run.Output);
+        Assert.DoesNotMatch("accuracy|reconstruction|the mean's|on 0 rows", run.Output);
         Assert.True(Result.Rounds[0] is { Accuracy: null, Loss: null, EvaluationRows: null, TrainingLoss: null });
         Assert.True(Result.Rounds[1].Numbers is [{ Mean: null, R2: null, Limit: > 0 }]);
         Assert.Equal(["limit.png"], Plots);
@@ -33,9 +33,9 @@ public sealed class SolvedRunTests : IDisposable
     [Fact]
     public async Task Few_pictures_give_one_doubt_about_the_limit()
     {
-        await _parts.LearnAsync(149);
+        await _parts.LearnAsync(124, ", holdOut: 80%");
 
-        Assert.Matches("^the limit is unsafe, because only 29 pictures set it.*at least 30", Assert.Single(_sites.Doubts));
+        Assert.Matches("^the limit is unsafe, because only 99 pictures set it.*at least 100", Assert.Single(_sites.Doubts));
     }
 
     [Fact]
@@ -143,7 +143,8 @@ public sealed class SolvedRunTests : IDisposable
             .. below.SelectMany(static id => new[] { "--worker", id }),
         ]);
 
-        Assert.Equal((ExitCode.Ok, ExitCode.Ok), ((await top.EndAsync()).Code, others.Code));
+        Assert.True(others.Code == ExitCode.Ok, others.Error);
+        Assert.Equal(ExitCode.Ok, (await top.EndAsync()).Code);
         var apart = JobResult.Read(_sites["top/result.json"]);
         Assert.Equal(Result.Rounds[^1].Numbers![0] with { Spread = null }, apart.Rounds[^1].Numbers![0] with { Spread = null });
         Assert.Equal(_sites.Doubts, apart.Doubts);

@@ -8,8 +8,10 @@ internal static class TinyNetwork
     // The numbers are those of the fields in onnx.proto.
     public static byte[] Content()
     {
-        var pool = Message((1, "pixels"), (2, "patches"), (4, "AveragePool"), (5, Pair("kernel_shape")), (5, Pair("strides")));
-        var graph = Message((1, pool), (2, "tiny"), (11, Value("pixels", 32)), (12, Value("patches", 4)));
+        byte[] weights = [.. Enumerable.Repeat(1f / 64, 64).SelectMany(BitConverter.GetBytes)];
+        var mean = Message((1, 1), (1, 1), (1, 8), (1, 8), (2, 1), (8, "mean"), (9, weights));
+        var pool = Message((1, "pixels"), (1, "mean"), (2, "patches"), (4, "Conv"), (5, Pair("kernel_shape")), (5, Pair("strides")));
+        var graph = Message((1, pool), (2, "tiny"), (5, mean), (11, Value("pixels", 32)), (12, Value("patches", 4)));
         return Message((1, 8), (7, graph), (8, Message((2, 17))));
     }
 
