@@ -35,6 +35,7 @@ internal static class FileModel
         var layout = SampleLayout.Fit(graph, input, sampleShape);
         file = spec.RenewsLastLayer ? LastLayer.Renew(file, classCount, isScaled: spec.LastLayer == LastLayers.Scaled) : file;
         graph = file.Graph;
+        SolvedMark.Update(graph, spec);
         var logits = LogitsOf(graph);
         var weights = file.Weights;
         if (weights.Count == 0)

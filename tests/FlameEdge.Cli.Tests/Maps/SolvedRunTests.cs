@@ -109,6 +109,24 @@ public sealed class SolvedRunTests : IDisposable
     }
 
     [Theory]
+    [InlineData("model.lastLayer=solved")]
+    [InlineData("model.trainLast=1")]
+    public async Task A_solved_classifier_learns_further_only_in_the_ways_that_its_refusal_names(string remedy)
+    {
+        _sites.Write("tiny.onnx", TinyNetwork.Content());
+        _sites.Pictures("site", 20);
+        await _sites.RunJobAsync($"datasets: [{{ name: a, path: site, format: images }}]\n{MadeParts.Model}");
+        File.Copy(_sites["out/model.onnx"], _sites["solved.onnx"]);
+        string[] words = [_sites["site"], "--model", _sites["solved.onnx"]];
+
+        var refused = await Outcome.OfAsync(["run", .. words, "--simulate", "--out", _sites["further"]]);
+
+        Assert.Equal(ExitCode.BadData, refused.Code);
+        Assert.Contains(remedy, refused.LastLine, StringComparison.Ordinal);
+        await _sites.RunAsync([.. words, "--set", remedy]);
+    }
+
+    [Theory]
     [Trait("group", "broker")]
     [InlineData("{ name: top }", "{ name: param, pair: [trainer, top] }", "trainer_0")]
     [InlineData(
