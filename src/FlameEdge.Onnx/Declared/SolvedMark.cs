@@ -20,7 +20,7 @@ internal static class SolvedMark
         {
             throw new ModelMismatchException(
                 $"{graph.Name}: its last layer was solved from sums, and gradient steps on all layers would ruin it. "
-                    + "Solve it anew from the old and the new rows with model.lastLayer=solved, or train only it with model.trainLast=1"
+                    + "Solve it anew from the old and the new rows with model.lastLayer=solved"
             );
         }
 

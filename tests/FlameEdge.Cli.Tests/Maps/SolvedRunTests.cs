@@ -108,11 +108,10 @@ public sealed class SolvedRunTests : IDisposable
         Assert.Equal(["confusion.png"], Plots);
     }
 
-    [Theory]
-    [InlineData("model.lastLayer=solved")]
-    [InlineData("model.trainLast=1")]
-    public async Task A_solved_classifier_learns_further_only_in_the_ways_that_its_refusal_names(string remedy)
+    [Fact]
+    public async Task A_solved_classifier_refuses_steps_on_all_layers_with_a_remedy_that_works()
     {
+        const string Remedy = "model.lastLayer=solved";
         _sites.Write("tiny.onnx", TinyNetwork.Content());
         _sites.Pictures("site", 20);
         await _sites.RunJobAsync($"datasets: [{{ name: a, path: site, format: images }}]\n{MadeParts.Model}");
@@ -122,8 +121,8 @@ public sealed class SolvedRunTests : IDisposable
         var refused = await Outcome.OfAsync(["run", .. words, "--simulate", "--out", _sites["further"]]);
 
         Assert.Equal(ExitCode.BadData, refused.Code);
-        Assert.Contains(remedy, refused.LastLine, StringComparison.Ordinal);
-        await _sites.RunAsync([.. words, "--set", remedy]);
+        Assert.Contains(Remedy, refused.LastLine, StringComparison.Ordinal);
+        await _sites.RunAsync([.. words, "--set", Remedy]);
     }
 
     [Theory]
