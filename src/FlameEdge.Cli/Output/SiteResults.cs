@@ -46,7 +46,7 @@ internal static class SiteResults
         }
     }
 
-    private static JsonNode JsonOf(EndedSite site, JobPlan plan, RunRequest request)
+    private static JsonObject JsonOf(EndedSite site, JobPlan plan, RunRequest request)
     {
         var json = JsonNode.Parse(site.Summary.ToJson())!.AsObject(); // A summary is an object.
         json.Insert(0, "site", site.Worker.Value);

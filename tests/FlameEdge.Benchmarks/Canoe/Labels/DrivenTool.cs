@@ -81,6 +81,7 @@ internal sealed class DrivenTool(string program)
         var command = new ProcessStartInfo(program, ["run", .. arguments, "--simulate", "--out", "out"])
         {
             WorkingDirectory = folder.Path,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
