@@ -18,7 +18,7 @@ internal static class Retry
     )
         where TException : Exception =>
         new ResiliencePipelineBuilder { TimeProvider = time }
-            .AddRetry(
+            .AddCancellableRetry(
                 new RetryStrategyOptions
                 {
                     ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is TException error && isTransient(error)),
@@ -28,4 +28,28 @@ internal static class Retry
                 }
             )
             .Build();
+
+    /// <summary>Adds a retry that ends with an <see cref="OperationCanceledException"/> if it is cancelled in place of a repeat.</summary>
+    /// <remarks>Polly before 8.5.2 throws the transient failure then, and a program may bring such a version.</remarks>
+    /// <seealso href="https://github.com/App-vNext/Polly/issues/2375">Polly's issue</seealso>
+    public static ResiliencePipelineBuilder AddCancellableRetry(this ResiliencePipelineBuilder builder, RetryStrategyOptions options) =>
+        builder.AddStrategy(_ => new CancellationFirst(options), options).AddRetry(options);
+
+    private sealed class CancellationFirst(RetryStrategyOptions options) : ResilienceStrategy
+    {
+        protected override async ValueTask<Outcome<TResult>> ExecuteCore<TResult, TState>(
+            Func<ResilienceContext, TState, ValueTask<Outcome<TResult>>> callback,
+            ResilienceContext context,
+            TState state
+        )
+        {
+            var outcome = await callback(context, state);
+            return
+                context.CancellationToken.IsCancellationRequested
+                && outcome.Exception is { } failure and not OperationCanceledException
+                && await options.ShouldHandle(new(context, Outcome.FromException<object>(failure), attemptNumber: 0))
+                ? Outcome.FromException<TResult>(new OperationCanceledException(failure.Message, failure, context.CancellationToken))
+                : outcome;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
+using FlameEdge.Waiting;
 using Polly;
 
 namespace FlameEdge.Cli.Watching;
@@ -17,7 +18,7 @@ internal static class BrokerWait
 
     public static ResiliencePipeline Of(WatchScreen screen, WatchStatus status, TimeProvider time) =>
         new ResiliencePipelineBuilder { TimeProvider = time }
-            .AddRetry(
+            .AddCancellableRetry(
                 new()
                 {
                     ShouldHandle = new PredicateBuilder().Handle<ChannelException>(IsMissing),

@@ -91,7 +91,7 @@ internal sealed partial class ConnectionKeeper(
 
     private ResiliencePipeline Retries(Func<Exception?, TimeSpan> pause, Func<Exception, bool> isRetried) =>
         new ResiliencePipelineBuilder { TimeProvider = time, Name = $"reconnect {clientId}" }
-            .AddRetry(
+            .AddCancellableRetry(
                 new RetryStrategyOptions
                 {
                     ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && isRetried(exception)),

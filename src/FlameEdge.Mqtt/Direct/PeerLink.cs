@@ -71,7 +71,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         _logger = logger;
         _queue = new PacketQueue(options.QueueBytes);
         _redial = new ResiliencePipelineBuilder { TimeProvider = time, Name = $"dial {agent}" }
-            .AddRetry(
+            .AddCancellableRetry(
                 new RetryStrategyOptions
                 {
                     ShouldHandle = static attempt =>

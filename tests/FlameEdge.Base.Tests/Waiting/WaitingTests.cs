@@ -128,5 +128,24 @@ public sealed class WaitingTests
         Assert.Equal("lasting", (await Assert.ThrowsAsync<IOException>(() => run)).Message);
     }
 
+    [Theory]
+    [InlineData("passing", typeof(OperationCanceledException))]
+    [InlineData("lasting", typeof(IOException))]
+    public async Task A_retry_that_is_cancelled_during_a_passing_failure_ends_as_cancelled(string failure, Type expected)
+    {
+        using var stop = new CancellationTokenSource();
+        var retry = Retry.While<IOException>(error => error.Message == "passing", TimeSpan.Zero, _time);
+
+        var thrown = await Record.ExceptionAsync(() => retry.ExecuteAsync(FailAsync, stop.Token).AsTask());
+
+        Assert.IsAssignableFrom(expected, thrown);
+
+        async ValueTask FailAsync(CancellationToken token)
+        {
+            await stop.CancelAsync();
+            throw new IOException(failure);
+        }
+    }
+
     private Task ForeverAsync(CancellationToken cancellationToken) => Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
 }
