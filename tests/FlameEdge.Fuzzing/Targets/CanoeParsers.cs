@@ -68,7 +68,7 @@ internal static class CanoeParsers
             new(
                 "packet that a site borrows ahead",
                 "Collaborative.Boosting Collaborative.AheadHelp",
-                () => Unsealed(sites.Value.Answers),
+                () => Unsealed([sites.Value.Answers[^1]]),
                 input => sites.Value.BorrowAhead(PacketSamples.Sealed(input)),
                 typeof(PayloadException)
             )
