@@ -33,7 +33,7 @@ internal static class Retry
     /// <remarks>Polly before 8.5.2 throws the transient failure then, and a program may bring such a version.</remarks>
     /// <seealso href="https://github.com/App-vNext/Polly/issues/2375">Polly's issue</seealso>
     public static ResiliencePipelineBuilder AddCancellableRetry(this ResiliencePipelineBuilder builder, RetryStrategyOptions options) =>
-        builder.AddStrategy(_ => new CancellationFirst(options), options).AddRetry(options);
+        builder.AddStrategy(_ => new CancellationFirst(options)).AddRetry(options);
 
     private sealed class CancellationFirst(RetryStrategyOptions options) : ResilienceStrategy
     {
