@@ -4,7 +4,6 @@ using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
@@ -20,13 +19,6 @@ internal sealed class StartScoring(RoleContext context)
 
     /// <summary>True if a restart has lost scores. A trainer that has stored its update does not score that round's model again.</summary>
     public bool MustAskAgain { get; private set; }
-
-    // In other jobs, asking all trainers would pass over a selector, or count a trainer at two aggregators.
-    private bool CanAskAll =>
-        context.Job.Graph.Channels.All(static channel => channel.Selector.Kind == SelectorSpec.All)
-        && context.Job.Graph.Roles.All(static role =>
-            role is { Program: Programs.Trainer or Programs.Aggregator } or { Program: Programs.MiddleAggregator, Replica: 1 }
-        );
 
     /// <summary>Begins a new run, and scores its first model if that has learned before and this worker has the rows.</summary>
     /// <param name="continues">True if the values are those of an earlier run.</param>
@@ -55,7 +47,7 @@ internal sealed class StartScoring(RoleContext context)
     public void Resume(Checkpoint checkpoint)
     {
         Score = checkpoint.Start;
-        MustAskAgain = checkpoint is { Round: 0, Start.Rows: 0 } && CanAskAll;
+        MustAskAgain = checkpoint is { Round: 0, Start.Rows: 0 } && HeldScores.CanAskAll(context.Job);
     }
 
     /// <summary>Takes the trainers' score of the first model. Of several, the one on most rows stays.</summary>
@@ -71,7 +63,7 @@ internal sealed class StartScoring(RoleContext context)
     public async Task AskAgainAsync(HeldScores scores, RoundTerms terms, OutgoingModel model, CancellationToken cancellationToken)
     {
         var wait = context.Job.Rounds.Deadline < s_longestWait ? context.Job.Rounds.Deadline : s_longestWait;
-        var (sum, missing) = await scores.AskAllAsync(terms.Head(wait, null), model.Whole.Value, wait, cancellationToken);
+        var (sum, missing) = await scores.AskAllAsync(terms.Head(wait, null), 0, model.Whole.Value, wait, cancellationToken);
         Take(sum);
         if (missing is [var first, ..])
         {

@@ -206,9 +206,13 @@ public abstract class TierAggregator : IRole
 
     private async Task ScoreOnlyAsync(ModelRequest asked, CancellationToken cancellationToken)
     {
-        if (
-            _scores is not null
-            && Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout
+        // The aggregator above may ask all workers, and then waits for each answer.
+        if (_scores is null)
+        {
+            await Sender.SendAsync(asked.From, HeldScore.None(asked.Head.Run).ToMessage(asked.Round), cancellationToken);
+        }
+        else if (
+            Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout
             && Reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model
         )
         {
@@ -217,12 +221,9 @@ public abstract class TierAggregator : IRole
             var head = asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds };
             var score =
                 asked.Round == 0
-                    ? (await _scores.AskAllAsync(head, outgoing.Whole.Value, left, cancellationToken)).Sum ?? HeldScore.None(head.Run)
+                    ? (await _scores.AskAllAsync(head, 0, outgoing.Whole.Value, left, cancellationToken)).Sum
                     : await _scores.AskAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
-            if (score is not null)
-            {
-                await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
-            }
+            await Sender.SendAsync(asked.From, (score ?? HeldScore.None(head.Run)).ToMessage(asked.Round), cancellationToken);
         }
     }
 

@@ -8,15 +8,18 @@ using FlameEdge.Tasklets;
 namespace FlameEdge.Federated.HeldOut;
 
 /// <summary>A trainer's part in scoring. It scores each received model on the trainer's held-out rows before training.</summary>
-internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Dataset held) : TrainerPart
+/// <param name="held">Null without such rows. A request for only a score then gets an empty one, so that no aggregator waits.</param>
+internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Dataset? held) : TrainerPart
 {
     private readonly RoleContext _context = local.Context;
 
-    /// <summary>Loads the held-out rows; null if there are none, or if another worker scores the model.</summary>
+    /// <summary>Creates the part; null for an own loop without held-out rows, which answers for itself.</summary>
     public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken) =>
-        await RowsAsync(local.Context, cancellationToken) is { } held ? new(local, new UpdateSender(local.Context, channel), held) : null;
+        await RowsAsync(local.Context, cancellationToken) is var held && (held is not null || local.Loop is null)
+            ? new(local, new UpdateSender(local.Context, channel), held)
+            : null;
 
-    /// <inheritdoc cref="ForAsync"/>
+    /// <summary>Loads the held-out rows; null if there are none, or if another worker scores the model.</summary>
     public static async Task<Dataset?> RowsAsync(RoleContext context, CancellationToken cancellationToken) =>
         context is { Worker.Dataset: { } id, Job.Evaluation: null, HasAllData: false }
         && context.Job.Datasets[id] is { HoldOut: > 0 } dataset
@@ -29,12 +32,23 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     /// </summary>
     public override async Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken)
     {
+        if (held is null && !round.Terms.ScoreOnly)
+        {
+            return;
+        }
+
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
+            if (held is null)
+            {
+                await sender.SendAsync(round.Request.From, HeldScore.None(round.Terms.Run).ToMessage(round.Number), both.Token);
+                return;
+            }
+
             var score = await _context.Compute.RunAsync(
                 _context.Training.Threads,
-                () => Score(round.Received.Span, both.Token),
+                () => Score(round.Received.Span, held, both.Token),
                 both.Token
             );
             if (HeldScores.IsSecret(_context.Job))
@@ -54,9 +68,9 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
         }
     }
 
-    private EvaluationResult Score(ReadOnlySpan<float> received, CancellationToken cancellationToken)
+    private EvaluationResult Score(ReadOnlySpan<float> received, Dataset rows, CancellationToken cancellationToken)
     {
         local.Trainer.Load(received[..local.Trainer.Layout.Length]);
-        return local.Trainer.Evaluate(held, cancellationToken);
+        return local.Trainer.Evaluate(rows, cancellationToken);
     }
 }

@@ -20,6 +20,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     private readonly Lock _gate = new();
     private readonly HashSet<WorkerId> _senders = [];
     private ScoreTally? _tally;
+    private int _gathered;
 
     /// <summary>
     /// Creates the part for an aggregator whose trainers score the model, with held-out rows or with their own loops; else null.
@@ -41,6 +42,13 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
+
+    /// <summary>False if asking all trainers would pass over a selector, or count a trainer at two aggregators.</summary>
+    public static bool CanAskAll(JobSpec job) =>
+        job.Graph.Channels.All(static channel => channel.Selector.Kind == SelectorSpec.All)
+        && job.Graph.Roles.All(static role =>
+            role is { Program: Programs.Trainer or Programs.Aggregator } or { Program: Programs.MiddleAggregator, Replica: 1 }
+        );
 
     /// <summary>Consumes a message if it is a score, and returns true then. Safe to call from any thread.</summary>
     public bool Take(MessageArrived arrived)
@@ -75,15 +83,16 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     /// Sums the scores of a round's model. Completes when all workers have reported or <paramref name="until"/> is cancelled; null if none
     /// has reported.
     /// </summary>
-    public Task<HeldScore?> GatherAsync(string run, int round, CancellationToken until) =>
-        EndAsync(
-            Begin(run, round, context.CohortOf(channel).Select(worker => worker.Id).Where(worker => !context.Absences.ContainsKey(worker))),
-            until
-        );
+    public Task<HeldScore?> GatherAsync(string run, int round, CancellationToken until)
+    {
+        Interlocked.Increment(ref _gathered);
+        var present = context.CohortOf(channel).Select(static worker => worker.Id).Where(worker => !context.Absences.ContainsKey(worker));
+        return EndAsync(Begin(run, round, present), until);
+    }
 
     /// <summary>
     /// Sends a model for scoring only, to the online workers that have sent scores before. Sums the scores that arrive within
-    /// <paramref name="wait"/>.
+    /// <paramref name="wait"/>. If a restart may have hidden such workers, it asks all.
     /// </summary>
     public async Task<HeldScore?> AskAsync(
         ModelHead head,
@@ -93,6 +102,20 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         CancellationToken cancellationToken
     )
     {
+        if (MayLackSenders(round) && CanAskAll(context.Job))
+        {
+            var (sum, missing) = await AskAllAsync(head, round, model, wait, cancellationToken);
+            if (missing is [var first, ..])
+            {
+                context.Observer.Say(
+                    context.Worker.Id,
+                    $"the score of the last model lacks {missing.Count} of the workers, such as {first}"
+                );
+            }
+
+            return sum;
+        }
+
         List<WorkerId> asked;
         lock (_gate)
         {
@@ -113,12 +136,13 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     }
 
     /// <summary>
-    /// Runs round 0: sends a model for scoring only, to all workers that may hold out rows. It ends when a quorum and all online workers
-    /// have answered, or after <paramref name="wait"/>.
+    /// Sends a model for scoring only, to all workers that may hold out rows. It ends when a quorum and all online workers have answered,
+    /// or after <paramref name="wait"/>.
     /// </summary>
     /// <returns>The sum, which is null without a scored row, and the workers that have not answered.</returns>
     public async Task<(HeldScore? Sum, IReadOnlyList<WorkerId> Missing)> AskAllAsync(
         ModelHead head,
+        int round,
         ReadOnlySequence<byte> model,
         TimeSpan wait,
         CancellationToken cancellationToken
@@ -126,8 +150,8 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     {
         var cohort = context.CohortOf(channel);
         var dispensable = cohort.Count - context.Job.Rounds.QuorumOf(cohort.Count);
-        var tally = Begin(head.Run, 0, cohort.Where(MayHoldRows).Select(static worker => worker.Id));
-        var message = RequestOf(head, 0, model);
+        var tally = Begin(head.Run, round, cohort.Where(MayHoldRows).Select(static worker => worker.Id));
+        var message = RequestOf(head, round, model);
         using var until = new Deadline(wait, context.Time, cancellationToken);
         await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
         List<(WorkerId Worker, long Incarnation)> asked = [];
@@ -162,6 +186,12 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
             Head = FederatedJson.Write(head with { ScoreOnly = true }, FederatedJson.Default.ModelHead),
             Body = model,
         };
+
+    // A trainer that has stored its update does not score that model again, so only the second round after a restart shows all senders.
+    // A solved model has no later round. A loop may take a whole round's deadline, which is too long to wait for one that has ended.
+    private bool MayLackSenders(int round) =>
+        context.Job.Model is { IsSolved: true }
+        || (context.Job.Model is not { ScoresItself: true } && Volatile.Read(ref _gathered) < Math.Min(2, round - 1));
 
     private bool MayHoldRows(WorkerPlan worker) =>
         worker.Dataset is not { } id

@@ -111,7 +111,7 @@ internal sealed class ScoringAggregator : IRole
     {
         var outgoing = new ModelWriter(_context.DownCodecOf(_channel)).Next(model, round.Model);
         var head = new RoundTerms(_run, 0, outgoing.Base, _members.StepFor(1, (float)Rounds.LargestValue)).Head(Rounds.Deadline, null);
-        var (sum, missing) = await scores.AskAllAsync(head, outgoing.Whole.Value, Rounds.Deadline, cancellationToken);
+        var (sum, missing) = await scores.AskAllAsync(head, 0, outgoing.Whole.Value, Rounds.Deadline, cancellationToken);
         var cohort = _members.All.Count;
         if (cohort - missing.Count < Rounds.QuorumOf(cohort))
         {

@@ -1,8 +1,10 @@
 using System.Globalization;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
+using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
@@ -100,6 +102,53 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
 
         static (string, double?, int?, string) Figures(RoundResult round) =>
             (round.Model, round.Accuracy, round.EvaluationRows, round.Loss!.Value.ToString("G12", CultureInfo.InvariantCulture));
+    }
+
+    // The last device holds out too few rows for a score, and must not delay the others.
+    [Theory]
+    [InlineData("flat")]
+    [InlineData("tree")]
+    public async Task An_aggregator_that_restarts_after_the_last_round_still_gets_the_last_score(string topology)
+    {
+        var plan = Plan(topology, "local");
+        Write($"d-{Devices - 1}.csv", "temperature,state\n60,ok\n61,ok\n67,worn\n68,worn\n");
+        var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
+        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var top = plan.Workers.Single(worker => Placement.IsTop(plan.Job, worker.Role)).Id;
+        using var killed = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        var below = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            Workers = [.. plan.Workers.Select(static worker => worker.Id).Where(worker => worker != top)],
+            Datasets = new FileDatasets(new()),
+        }.RunAsync(TestContext.Current.CancellationToken);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Top(new() { OnRound = KillAtEnd }).RunAsync(killed.Token));
+        var restarted = await Top(new()).RunAsync(TestContext.Current.CancellationToken);
+        await below;
+
+        Assert.Equal([s_rounds.Count], restarted.Scored.Select(static round => round.Round));
+        Assert.Equal((Devices - 1) * 9, restarted.End!.Rounds[^1].EvaluationRows);
+        Assert.Equal(together.End!.Rounds[^1].Matrix, restarted.End.Rounds[^1].Matrix);
+        Assert.DoesNotContain(restarted.Lines, static line => line.Contains("lacks", StringComparison.Ordinal));
+
+        void KillAtEnd(RoundResult round)
+        {
+            if (round.Round == s_rounds.Count)
+            {
+                killed.Cancel();
+            }
+        }
+
+        InMemoryJob Top(RecordingObserver observer) =>
+            new(plan)
+            {
+                Hub = hub,
+                State = state,
+                Workers = [top],
+                Datasets = new FileDatasets(new()),
+                Observer = observer,
+            };
     }
 
     [Fact]
