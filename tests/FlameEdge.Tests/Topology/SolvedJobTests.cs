@@ -1,4 +1,6 @@
+using System.Text.Json;
 using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Topology;
@@ -15,6 +17,18 @@ public sealed class SolvedJobTests
 
         Assert.Equal((rounds, TimeSpan.FromHours(1)), (job.Rounds.Count, job.Rounds.Deadline));
         Assert.All(job.Graph.Roles, role => Assert.Contains("last-layers", new RoleNeeds(job, role).Supports));
+    }
+
+    [Theory]
+    [InlineData("solved", 60)]
+    [InlineData("scaled", 10)]
+    public void A_fleet_does_not_shorten_the_deadline_of_a_solved_layer(string lastLayer, int minutes)
+    {
+        var text = Star().Replace("solved", lastLayer, StringComparison.Ordinal);
+
+        var onFleet = FleetRounds.AddTo(JsonElement.Parse(text), JobTexts.Sound(text));
+
+        Assert.Equal(TimeSpan.FromMinutes(minutes), JobTexts.Sound(onFleet.GetRawText()).Rounds.Deadline);
     }
 
     [Theory]

@@ -48,7 +48,12 @@ internal static class FleetRounds
             rounds[EarlyStopKey.Sent] = job.Rounds.EarlyStop;
         }
 
-        rounds.TryAdd("deadline", Deadline);
+        // A solved model has a longer default of its own, because one round runs the network on all rows.
+        if (job.Model is not { IsSolved: true })
+        {
+            rounds.TryAdd("deadline", Deadline);
+        }
+
         rounds.TryAdd("patience", Patience);
         return JsonSerializer.SerializeToElement(changed, FleetJson.Default.JsonObject);
     }
