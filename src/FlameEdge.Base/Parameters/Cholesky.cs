@@ -3,6 +3,7 @@ namespace FlameEdge.Parameters;
 /// <summary>Solves equations with a symmetric, positive definite matrix. The results hold NaN for any other matrix.</summary>
 internal sealed class Cholesky
 {
+    private const int LargestGain = 1000;
     private readonly int _size;
     private readonly double[] _factor;
 
@@ -20,6 +21,25 @@ internal sealed class Cholesky
                 var rest = matrix(i, j) - PortableSums.Dot<double>(_factor.AsSpan(i * size, j), _factor.AsSpan(j * size, j));
                 _factor[(i * size) + j] = i == j ? Math.Sqrt(rest) : rest / _factor[(j * size) + j];
             }
+        }
+    }
+
+    /// <summary>Factors a covariance from rounded sums. If it is not positive definite, its ridge grows by powers of ten.</summary>
+    /// <param name="size">Rows and columns; above 0.</param>
+    /// <param name="matrix">Gives an entry of the lower triangle, with its ridge multiplied by the third argument.</param>
+    public static Cholesky OfRounded(int size, Func<int, int, int, double> matrix)
+    {
+        var gain = 1;
+        while (true)
+        {
+            // A row that fails leaves NaN in all later rows.
+            var factored = new Cholesky(size, (i, j) => matrix(i, j, gain));
+            if (factored._factor[^1] > 0 || gain == LargestGain)
+            {
+                return factored;
+            }
+
+            gain *= 10;
         }
     }
 

@@ -94,7 +94,9 @@ internal sealed class ClassSums(int classes, int width) : ISumSolver
         var products = PlaceOf(block);
         double[] variances = [.. Enumerable.Range(0, size).Select(i => Math.Max(0, Within(i, i)))];
         var least = variances.Average() is > 0 and var usual ? ShareOfAll * usual : 1;
-        return new(size, (i, j) => i == j ? ((1 + share) * variances[i]) + (ShareOfSquare * Product(i, i)) + least : Within(i, j));
+        return Cholesky.OfRounded(size, (i, j, gain) => i == j ? Variance(i, gain) : Within(i, j));
+
+        double Variance(int i, int gain) => ((1 + share) * variances[i]) + (gain * ShareOfSquare * Product(i, i)) + least;
 
         double Product(int i, int j) => sums[products + ProductSums.PlaceOf(i, j)];
 

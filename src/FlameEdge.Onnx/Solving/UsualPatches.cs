@@ -135,12 +135,8 @@ internal sealed class UsualPatches(int channels, int places) : ISumSolver
         int[] diagonal = [.. Enumerable.Range(0, channels).Select(static channel => ProductSums.PlaceOf(channel, channel))];
         var least =
             (RidgeShare * Math.Max(0, diagonal.Average(Within))) + (ShareOfSquare * diagonal.Average(at => (double)products[at]) / places);
-        return new(channels, (i, j) => Within(ProductSums.PlaceOf(i, j))
-            + (
-                i != j ? 0
-                : least > 0 ? least
-                : 1
-            ));
+        var ridge = least > 0 ? least : 1;
+        return Cholesky.OfRounded(channels, (i, j, gain) => Within(ProductSums.PlaceOf(i, j)) + (i == j ? gain * ridge : 0));
 
         double Within(int at) => (products[at] - ofMeans[at]) / places;
     }

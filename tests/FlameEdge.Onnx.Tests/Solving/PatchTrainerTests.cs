@@ -80,6 +80,21 @@ public sealed class PatchTrainerTests : IDisposable
         Assert.All(Round(trainer, rows, Round(trainer, rows, Start(trainer))), static value => Assert.True(float.IsFinite(value)));
     }
 
+    // Only the rounding of the sums is left as their covariance. It grows with the channels and places.
+    [Fact]
+    public void Copies_of_one_large_picture_give_a_finite_model()
+    {
+        var usual = new UsualPatches(channels: 384, places: 196);
+        var sums = new double[usual.Sums.Length];
+        var model = new float[usual.Model.Length];
+        var levels = Enumerable.Range(0, 384).Select(_ => (float)Math.Exp(2 * _random.Normal()));
+        usual.AddPatches([.. levels.SelectMany(static level => Enumerable.Repeat(level, 196))], sums);
+
+        usual.Solve([.. sums.Select(static sum => (float)sum)], rows: 8, model);
+
+        Assert.DoesNotContain(model, static value => !float.IsFinite(value));
+    }
+
     [Fact]
     public void A_network_without_patches_is_refused_with_the_remedy()
     {

@@ -62,6 +62,27 @@ public sealed class SolvedLayerTests : IDisposable
         Assert.Equal(labels, rows.Select(row => row.Zip(layer[4..8], static (x, weight) => x * weight).Sum() + layer[9] > 0 ? 1 : 0));
     }
 
+    // Only the rounding of the sums is left as their covariance. It grows with the width.
+    [Fact]
+    public void Copies_of_one_wide_row_for_each_class_are_told_apart()
+    {
+        const int Width = 896;
+        var random = new PortableRandom(1);
+        int[] labels = [.. Enumerable.Range(0, 128).Select(static row => row / 64)];
+        float[][] rows = [Row(), Row()];
+        var solver = new ClassSums(classes: 2, Width);
+        var sums = new float[solver.Sums.Length];
+        var layer = new float[2 * (Width + 1)];
+
+        solver.Sum(labels.Select(label => rows[label]), labels, sums);
+        solver.Solve(sums, labels.Length, layer);
+
+        var ofSecond = rows.Select(row => row.Zip(layer.Skip(Width), static (x, weight) => x * weight).Sum() + layer[^1]);
+        Assert.Equal([false, true], ofSecond.Select(static logit => logit > 0));
+
+        float[] Row() => [.. Enumerable.Range(0, Width).Select(_ => (float)(5 + random.Normal()))];
+    }
+
     [Fact]
     public void The_sums_of_a_wide_layer_grow_in_proportion_to_its_width() =>
         Assert.Equal(2 + (2 * 4096) + (4 * 1024 * 1025 / 2), new ClassSums(classes: 2, width: 4096).Sums.Length);
