@@ -79,7 +79,7 @@ public abstract class TopAggregator : IRole
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
-    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
+    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || LacksSums || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
 
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
@@ -89,7 +89,12 @@ public abstract class TopAggregator : IRole
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
     // A job whose model never changed has failed, however few rounds it has.
-    private bool HasFailed => IsGivenUp || _rounds.HasOnlyFailedRounds;
+    private bool HasFailed => IsGivenUp || _rounds.HasOnlyFailedRounds || LacksSums;
+
+    private bool IsSolved => _context.Job.Model is { IsSolved: true };
+
+    // Each round of a solved model gives another part of it.
+    private bool LacksSums => IsSolved && _rounds.Completed < _rounds.Count;
 
     /// <inheritdoc/>
     public Step Compose() =>
@@ -244,7 +249,7 @@ public abstract class TopAggregator : IRole
         _stop.Begin(hasRows: _evaluation is not null, getsScores: _scores is not null);
 
         // If no stored round had a quorum, the stored model is still the one that the run began with.
-        _model = stored is null ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
+        _model = stored is null || IsSolved ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
         _modelHash = _model.ContentHash();
         var continues = stored is null ? _context is { Start: not null, StartDoubts: [] } : stored.Checkpoint.Start is not null;
         await _start.BeginAsync(continues, _trainer, _model.Memory, _evaluation, cancellationToken);
@@ -255,8 +260,11 @@ public abstract class TopAggregator : IRole
         rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
     // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
-    // privacy, whose spent budget stays spent.
-    private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
+    // privacy, whose spent budget stays spent. A solved model needs every round.
+    private bool MustBeginAnew(List<RoundResult> former) =>
+        IsSolved
+            ? former.Exists(static round => round.Outcome == RoundOutcome.NoQuorum)
+            : _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
 
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
@@ -420,7 +428,7 @@ public abstract class TopAggregator : IRole
 
     private async Task ScoreLastAsync(CancellationToken cancellationToken)
     {
-        if (_scores is null || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
+        if (_scores is null || LacksSums || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
         {
             return;
         }
@@ -430,7 +438,7 @@ public abstract class TopAggregator : IRole
         // A user's loop may need as long for a score as for a round.
         var needed =
             HasLoops ? Rounds.Deadline
-            : _context.Job.Model is { IsSolved: true } ? Rounds.Deadline / RoundPerScore
+            : IsSolved ? Rounds.Deadline / RoundPerScore
             : TimeSpan.Zero;
         var wait = needed > s_lastScore ? needed : s_lastScore;
         if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
@@ -528,9 +536,9 @@ public abstract class TopAggregator : IRole
             hasFailed
                 ? divergence
                     ?? (
-                        IsGivenUp
-                            ? $"{_failures} rounds in a row ended {Shortage}"
-                            : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
+                        LacksSums ? $"the model needs the sums of each round, but round {_rounds.Count} ended {Shortage}"
+                        : IsGivenUp ? $"{_failures} rounds in a row ended {Shortage}"
+                        : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
                     )
             : _budget is not null && _rounds.Count < Rounds.Count
                 ? $"the privacy budget allows no further round: ε is {_budget.EpsilonOf(_budget.ReleasesOf(_rounds)):0.###} "

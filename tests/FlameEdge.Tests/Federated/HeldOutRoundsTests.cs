@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels.InMemory;
-using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs;
 using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;

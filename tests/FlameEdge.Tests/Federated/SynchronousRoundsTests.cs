@@ -123,6 +123,28 @@ public class SynchronousRoundsTests
         Assert.Equal(fresh.Rounds.Select(round => round.Model), resumed.Rounds.Select(round => round.Model));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_solved_model_fails_with_any_round_below_quorum_and_begins_anew_when_it_is_resumed(int lost)
+    {
+        var plan = TestJobs.Flat(1, s_rounds with { Count = 2, Deadline = TimeSpan.FromSeconds(1), MaxFailures = 3 }, s_training);
+        plan = new(plan.Job with { Model = plan.Job.Model! with { LastLayer = LastLayers.Solved } }, plan.Workers);
+        var calls = 0;
+        var broken = new InMemoryJob(plan)
+        {
+            Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(Interlocked.Increment(ref calls) == lost, token) },
+        };
+
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => broken.RunAsync(_clock));
+        var resumed = await new InMemoryJob(plan) { State = broken.State }.RunAsync(_clock);
+        var fresh = await new InMemoryJob(plan).RunAsync(_clock);
+
+        Assert.Contains($"needs the sums of each round, but round {lost} ended", error.Message, StringComparison.Ordinal);
+        Assert.Equal("completed", resumed.End!.State);
+        Assert.Equal(fresh.Rounds.Select(round => round.Model), resumed.End.Rounds.Select(round => round.Model));
+    }
+
     [Fact]
     public async Task One_round_with_a_quorum_is_enough_to_complete_a_job()
     {
