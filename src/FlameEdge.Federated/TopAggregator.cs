@@ -79,7 +79,8 @@ public abstract class TopAggregator : IRole
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
-    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || LacksSums || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
+    private bool IsOver =>
+        _rounds.Count >= Rounds.Count || IsGivenUp || LacksSums || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
 
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];

@@ -132,7 +132,11 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         var begun = Begin(head.Run, round, asked);
         await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
         asked.ForEach(worker => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker)));
-        return await EndAsync(begun, until.Token);
+        var answered = await EndAsync(begun, until.Token);
+
+        // A worker that is stopped must not end its job with the scores so far.
+        cancellationToken.ThrowIfCancellationRequested();
+        return answered;
     }
 
     /// <summary>

@@ -116,12 +116,16 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         var (hub, state) = (new MemoryHub(), new MemoryStateStore());
         var top = plan.Workers.Single(worker => Placement.IsTop(plan.Job, worker.Role)).Id;
         using var killed = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var below = new InMemoryJob(plan)
-        {
-            Hub = hub,
-            Workers = [.. plan.Workers.Select(static worker => worker.Id).Where(worker => worker != top)],
-            Datasets = new FileDatasets(new()),
-        }.RunAsync(TestContext.Current.CancellationToken);
+        var below = Task.WhenAll(
+            from worker in plan.Workers
+            where worker.Id != top
+            select new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = new FileDatasets(new()),
+            }.RunAsync(TestContext.Current.CancellationToken)
+        );
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Top(new() { OnRound = KillAtEnd }).RunAsync(killed.Token));
         var restarted = await Top(new()).RunAsync(TestContext.Current.CancellationToken);
