@@ -25,7 +25,7 @@ internal sealed class CsvRecords : IDisposable
         _path = path;
         _reader = Sep.New(separator == Blanks ? ' ' : separator)
             .Reader(options => options with { HasHeader = false, DisableColCountCheck = true })
-            .From(separator == Blanks ? new AlignedText(text) : text);
+            .From(new FilledText(separator == Blanks ? new AlignedText(text) : text));
     }
 
     /// <summary>The source line of each record if this text was generated from another file; otherwise null.</summary>

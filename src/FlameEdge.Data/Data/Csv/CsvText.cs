@@ -28,6 +28,7 @@ internal sealed class CsvText : TextReader
     private bool _isEnded;
     private bool _isAscii = true;
     private bool _isWindows;
+    private bool _endsWithReturn;
     private char? _second;
 
     /// <summary>Starts at the front of a stream.</summary>
@@ -74,7 +75,7 @@ internal sealed class CsvText : TextReader
             var written = Decode(_bytes.AsSpan(_at, _length - _at), buffer);
             if (written > 0)
             {
-                _line += buffer[..written].Count('\n');
+                CountLines(buffer[..written]);
                 return written;
             }
 
@@ -97,6 +98,15 @@ internal sealed class CsvText : TextReader
         _second = count == 2 ? two[1] : null;
         buffer[0] = two[0];
         return Math.Min(count, 1);
+    }
+
+    // As in the records, each of LF, CR LF and CR ends one line.
+    private void CountLines(ReadOnlySpan<char> text)
+    {
+        var returns = text.Count('\r');
+        var pairs = (returns == 0 ? 0 : text.Count("\r\n")) + (_endsWithReturn && text[0] == '\n' ? 1 : 0);
+        _line += text.Count('\n') + returns - pairs;
+        _endsWithReturn = text[^1] == '\r';
     }
 
     private int Decode(ReadOnlySpan<byte> bytes, Span<char> chars)
