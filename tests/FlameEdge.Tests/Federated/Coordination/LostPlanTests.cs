@@ -29,11 +29,11 @@ public sealed class LostPlanTests
     [InlineData("coordinator_0", "aggregator_0")]
     public async Task The_top_aggregator_asks_again_when_its_question_or_the_answer_is_lost(string from, string to)
     {
-        var count = 0;
+        // The loss lasts for a time, because the aggregator may ask twice at the start: it asks again when its coordinator joins.
+        var outage = TimeSpan.FromSeconds(9);
         var gates = new ChannelGates
         {
-            Loses = sent =>
-                (sent.From.Value, sent.To?.Value, sent.Kind) == (from, to, MessageKind.Plan) && Interlocked.Increment(ref count) <= 2,
+            Loses = sent => (sent.From.Value, sent.To?.Value, sent.Kind) == (from, to, MessageKind.Plan) && _clock.Elapsed < outage,
         };
 
         var observer = await new InMemoryJob(s_plan) { Around = gates.Around }.RunAsync(_clock);
