@@ -11,6 +11,7 @@ internal sealed class HostedBroker : IAsyncDisposable
 {
     private const int MaxSubscriptions = 50;
     private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, bool>> _held = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
     private readonly MqttServer _server;
 
     public HostedBroker()
@@ -25,8 +26,13 @@ internal sealed class HostedBroker : IAsyncDisposable
         _server.InterceptingUnsubscriptionAsync += request => Task.FromResult(HeldBy(request.ClientId).TryRemove(request.Topic, out _));
         _server.InterceptingPublishAsync += publish =>
         {
-            publish.ProcessPublish = !Loses(publish.ApplicationMessage.Topic);
-            Published.Enqueue(publish.ApplicationMessage.Topic);
+            // Each client has its own thread here, and a test's choice may depend on the messages so far.
+            lock (_gate)
+            {
+                publish.ProcessPublish = !Loses(publish.ApplicationMessage.Topic);
+                Published.Enqueue(publish.ApplicationMessage.Topic);
+            }
+
             return Task.CompletedTask;
         };
     }
