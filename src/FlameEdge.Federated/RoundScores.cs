@@ -18,7 +18,7 @@ internal static class RoundScores
                 Accuracy = score.Numbers is null ? score.Accuracy : null,
                 Loss = HeldScore.Finite(score.Loss),
                 EvaluationRows = score.Samples,
-                Matrix = score.Matrix?.Named(description?.Classes),
+                Matrix = MatrixOf(score.Matrix, score.Thresholds?.Values, description),
                 Numbers = score.Numbers,
             };
 
@@ -32,10 +32,13 @@ internal static class RoundScores
             Loss = total.Loss,
             EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
             NonFiniteRows = score.NonFiniteRows > 0 ? (int)Math.Min(score.NonFiniteRows, int.MaxValue) : null,
-            Matrix = score.Matrix?.Named(description?.Classes),
+            Matrix = MatrixOf(score.Matrix, score.Thresholds, description),
             Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
             Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
             Metrics = score.Named is null ? null : NamedSum.MeansOf(score.Named).Metrics,
         };
     }
+
+    private static ConfusionMatrix? MatrixOf(ConfusionMatrix? matrix, IReadOnlyList<long>? counts, DataDescription? description) =>
+        matrix is null ? null : RareClasses.WithThresholds(matrix, ThresholdCounts.Of(counts, matrix)).Named(description?.Classes);
 }

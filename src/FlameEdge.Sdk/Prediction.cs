@@ -5,7 +5,8 @@ namespace FlameEdge;
 
 /// <summary>What a model predicts for a row.</summary>
 /// <param name="Class">
-/// The most probable class. Null if the model predicts measured values, or if a value is missing and has no replacement.
+/// The most probable class, or the one that thresholds have chosen. Null if the model predicts measured values, or if a value is missing
+/// and has no replacement.
 /// </param>
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
 /// <param name="Values">
@@ -44,6 +45,34 @@ public sealed record Prediction(
     /// <summary>The version of a job that has predicted, such as <c>presses@3fa1c0de</c>. Null unless it is from a fleet.</summary>
     public string? Version { get; init; }
 
+    /// <summary>
+    /// A copy that names this class if its probability is at least the threshold, and otherwise the most probable other class. A low
+    /// threshold finds more rows of a rare fault, and gives more false alarms.
+    /// </summary>
+    /// <remarks>It replaces earlier thresholds: give several to <see cref="WithThresholds"/>. <see cref="FileClass"/> stays.</remarks>
+    /// <param name="name">One of <see cref="Classes"/>.</param>
+    /// <param name="threshold">Above 0 and at most 1.</param>
+    /// <exception cref="ArgumentException">The model has no such class, or the threshold is out of range.</exception>
+    /// <exception cref="InvalidOperationException">The model predicts measured values.</exception>
+    public Prediction WithThreshold(string name, double threshold)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        return With([new(name, threshold)]);
+    }
+
+    /// <summary>
+    /// As <see cref="WithThreshold"/>, for several classes. If several reach their thresholds, or all classes have one, the class wins
+    /// whose probability is the largest multiple of its threshold.
+    /// </summary>
+    /// <param name="thresholds">By the name of the class; each above 0 and at most 1.</param>
+    /// <exception cref="ArgumentException">The model lacks a class, or a threshold is out of range.</exception>
+    /// <exception cref="InvalidOperationException">The model predicts measured values.</exception>
+    public Prediction WithThresholds(IReadOnlyDictionary<string, double> thresholds)
+    {
+        ArgumentNullException.ThrowIfNull(thresholds);
+        return With(thresholds);
+    }
+
     /// <summary>The prediction for a row of a file.</summary>
     internal static Prediction Of(Predictor predictor, PredictedRow row) =>
         predictor.Labels.Count > 0
@@ -79,5 +108,18 @@ public sealed record Prediction(
             IsUnusual = predictor.IsUnusual(values[0]),
             Map = map.IsEmpty ? null : [.. map.ToArray().Select(static error => (double)error).Chunk(predictor.MapShape[1])],
         };
+    }
+
+    private Prediction With(IEnumerable<KeyValuePair<string, double>> thresholds)
+    {
+        if (Classes.Count == 0 || Classes.Count != Probabilities.Count)
+        {
+            throw new InvalidOperationException("A threshold needs a probability for each of Classes. For measured values, compare Values");
+        }
+
+        var found = ClassThresholds
+            .Of(Classes, thresholds, static problem => new ArgumentException(problem, nameof(thresholds)))
+            .Choose([.. Probabilities.Select(static probability => (float)probability)]);
+        return this with { Class = found.Index < 0 ? null : found.Class, Confidence = found.Confidence };
     }
 }

@@ -9,6 +9,7 @@ namespace FlameEdge.Models;
 public sealed class ScoreCounter(TrainingSpec training, int classCount)
 {
     private readonly ClassCounter _classes = new(classCount);
+    private readonly ThresholdCounts? _thresholds = training.PredictsNumbers ? null : ThresholdCounts.For(classCount);
     private readonly double[] _values = new double[classCount];
     private NumberCounter? _numbers;
     private ReconstructionCounter? _inputs;
@@ -21,6 +22,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     public void Add(ReadOnlySpan<float> logits, int label)
     {
         _classes.Add(label, Scoring.ArgMax(logits));
+        _thresholds?.Add(training.Loss, logits, label);
         _loss += Scoring.Loss(training, logits, label);
         _rows++;
     }
@@ -80,6 +82,10 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
         }
 
         var matrix = _classes.ToMatrix();
-        return new EvaluationResult(_rows, (double)matrix.Right / _rows, _loss / _rows) { Matrix = matrix };
+        return new EvaluationResult(_rows, (double)matrix.Right / _rows, _loss / _rows)
+        {
+            Matrix = matrix,
+            Thresholds = _thresholds?.Copy(),
+        };
     }
 }

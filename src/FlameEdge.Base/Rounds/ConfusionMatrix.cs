@@ -101,7 +101,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>A copy with only the sums of each class.</summary>
     public ConfusionMatrix WithoutCounts() => new(Classes, []);
 
-    /// <summary>Adds another matrix. The result has the class names of this matrix.</summary>
+    /// <summary>Adds another matrix. The result has the class names of this matrix, and no <see cref="ClassScore.Lowered"/>.</summary>
     /// <exception cref="ArgumentException">The numbers of classes differ.</exception>
     public ConfusionMatrix Plus(ConfusionMatrix other)
     {
@@ -132,6 +132,21 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Classes.Count, Rows, Right);
+
+    /// <summary>A copy whose classes have these scores at a lower threshold.</summary>
+    /// <exception cref="ArgumentException">A score cannot be one of these rows.</exception>
+    internal ConfusionMatrix WithLowered(IReadOnlyList<ThresholdScore?> scores) =>
+        Classes.Zip(scores, Fits).All(static fits => fits)
+            ? new([.. Classes.Zip(scores, static (one, score) => one with { Lowered = score })], _counts)
+            : throw new ArgumentException("a threshold is no probability, or its counts do not fit the rows", nameof(scores));
+
+    private bool Fits(ClassScore one, ThresholdScore? score) =>
+        score is null
+        || (
+            score is { Threshold: > 0 and <= 1, Right: >= 0 }
+            && score.Right <= Math.Min(one.Rows, score.Predicted)
+            && score.Predicted - score.Right <= Rows - one.Rows
+        );
 
     private static string NameOf(IReadOnlyList<string>? names, int index) =>
         index < names?.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture);

@@ -23,13 +23,15 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         try
         {
             var classes = json.GetProperty("classes");
-            return classes.GetArrayLength() > MaxClasses ? throw new JsonException($"a matrix has at most {MaxClasses} classes.")
+            var matrix =
+                classes.GetArrayLength() > MaxClasses ? throw new JsonException($"a matrix has at most {MaxClasses} classes.")
                 : json.TryGetProperty("counts", out var counts) ? CountsOf(counts, [.. classes.EnumerateArray().Select(NameOf)])
                 : ConfusionMatrix.Of([
                     .. classes
                         .EnumerateArray()
                         .Select(one => new ClassScore(NameOf(one), Count(one, "rows"), Count(one, "predicted"), Count(one, "right"))),
                 ]);
+            return matrix.WithLowered([.. classes.EnumerateArray().Select(LoweredOf)]);
         }
         catch (Exception error)
             when (error is KeyNotFoundException or InvalidOperationException or FormatException or ArgumentException or OverflowException)
@@ -83,6 +85,11 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 
     private static string NameOf(JsonElement one) => one.GetProperty("name").GetString() ?? throw new JsonException("a class has no name.");
 
+    private static ThresholdScore? LoweredOf(JsonElement one) =>
+        one.TryGetProperty("lowered", out var score)
+            ? new(score.GetProperty("threshold").GetDouble(), Count(score, "predicted"), Count(score, "right"))
+            : null;
+
     private static long Count(JsonElement one, string name) => one.GetProperty(name).GetInt64();
 
     private static void Write(Utf8JsonWriter line, ClassScore one)
@@ -100,6 +107,15 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         if (one.Recall is { } recall)
         {
             line.WriteNumber("recall", Math.Round(recall, Decimals));
+        }
+
+        if (one.Lowered is { } lowered)
+        {
+            line.WriteStartObject("lowered");
+            line.WriteNumber("threshold", lowered.Threshold);
+            line.WriteNumber("predicted", lowered.Predicted);
+            line.WriteNumber("right", lowered.Right);
+            line.WriteEndObject();
         }
 
         line.WriteEndObject();

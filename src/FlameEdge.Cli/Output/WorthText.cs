@@ -11,9 +11,7 @@ namespace FlameEdge.Cli.Output;
 internal static class WorthText
 {
     private const int MaxFeatures = 5;
-
-    // A class is rare if its rows are fewer than this fraction of the mean rows per class.
-    private const double RareShare = 0.5;
+    private const int MaxThresholds = 3;
     private const string OnDevices = "Are these known when you predict? If not, remove them from the datasets.";
 
     /// <summary>Writes the lines for a run on this machine.</summary>
@@ -67,21 +65,41 @@ internal static class WorthText
 
     private static void WriteRareClass(TextWriter output, ConfusionMatrix? matrix)
     {
-        var scored = matrix?.Classes.Where(static one => one.Rows > 0).ToList() ?? [];
-        var rare = scored
-            .Where(one => one.Rows >= ClassDoubts.MinRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
-            .MinBy(static one => one.Recall);
-        if (rare is null)
+        if (matrix is null || RareClasses.Of(matrix).MinBy(static one => one.Recall) is not { } rare)
         {
             return;
         }
 
-        var frequent = scored.MaxBy(static one => one.Rows)!; // The list contains at least the rare class, so this is not null.
-        var accuracy = Figures.Score((double)frequent.Rows / scored.Sum(static one => one.Rows));
+        var frequent = matrix.Classes.MaxBy(static one => one.Rows)!; // The list contains at least the rare class, so this is not null.
+        var accuracy = Figures.Score((double)frequent.Rows / matrix.Rows);
         output.WriteLine(
             $"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "
                 + $"The model finds {rare.Right} of the {rare.Rows} rows of the rare class '{PlainText.Of(rare.Name)}'."
         );
+        var lowered = matrix.Classes.Where(static one => one.Lowered is not null).OrderBy(static one => one.Recall).ToList();
+        foreach (var one in lowered.Take(MaxThresholds))
+        {
+            var score = one.Lowered!; // The list has only classes with such a score.
+            output.WriteLine(
+                $"To find more of '{PlainText.Of(one.Name)}', add --threshold {OptionOf(one.Name, score.Threshold)} to 'model predict'. "
+                    + $"That finds {score.Right} of these {one.Rows} rows instead of {one.Right}, and wrongly marks "
+                    + $"{score.Predicted - score.Right} of the {matrix.Rows - one.Rows} others instead of {one.Predicted - one.Right}."
+            );
+        }
+
+        if (lowered.Count > MaxThresholds)
+        {
+            output.WriteLine(
+                $"Thresholds for {lowered.Count - MaxThresholds} more of the classes are in the result's JSON, under 'lowered'."
+            );
+        }
+    }
+
+    private static string OptionOf(string name, double threshold)
+    {
+        var plain = PlainText.Of(name);
+        var value = FormattableString.Invariant($"{plain}={threshold}");
+        return ShellWord.Of(plain) == plain ? value : ShellWord.Of(value);
     }
 
     private static void WriteImportance(TextWriter output, IReadOnlyList<FeatureShare>? importance, string? advice)

@@ -55,6 +55,7 @@ internal static class ModelPredictVerb
             Description = "for a model of good parts: a new folder for each picture with its unusual places marked",
             HelpName = "FOLDER",
         };
+        var thresholds = ThresholdOption.Create();
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
@@ -64,9 +65,11 @@ internal static class ModelPredictVerb
         verb.Add(mark);
         verb.Add(times);
         verb.Add(maps);
+        verb.Add(thresholds);
         verb.SetAction(parsed =>
         {
             using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
+            var limits = ThresholdOption.Read(parsed.GetValue(thresholds), predictor);
             var drawn = parsed.GetValue(maps) is { } folder ? new PredictedMaps(predictor, folder) : null;
             var decimalMark = parsed.GetValue(mark)?[0];
             using var tables = new TemporaryTables(ExportUse.Learning);
@@ -74,7 +77,7 @@ internal static class ModelPredictVerb
             string TableOf(string path) =>
                 MeasuredSamples.AreIn(path) ? path : PlainTable(tables, path, options, predictor.Description.Csv);
             var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
-            var prediction = new FilePrediction(predictor, file);
+            var prediction = new FilePrediction(predictor, file, limits);
             prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
             drawn?.Follow(prediction);
             var output = parsed.InvocationConfiguration.Output;

@@ -149,7 +149,11 @@ internal static class ModelDoubts
 
         if (matrix is not null)
         {
-            doubts.AddRange(ClassDoubts.NeverFound(matrix), ClassDoubts.Guessing(matrix, mayBeSamples));
+            doubts.AddRange(
+                ClassDoubts.NeverFound(matrix),
+                ClassDoubts.FoundByThreshold(matrix),
+                ClassDoubts.Guessing(matrix, mayBeSamples)
+            );
         }
 
         return [.. doubts.OfType<string>()];

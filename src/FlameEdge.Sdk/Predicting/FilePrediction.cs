@@ -12,7 +12,8 @@ namespace FlameEdge.Predicting;
 /// <summary>
 /// Predicts classes or measured values for the rows of a file, in batches. The totals for the file are available after all rows are read.
 /// </summary>
-internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
+/// <param name="thresholds">They choose the classes; null for the most probable ones.</param>
+internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, ClassThresholds? thresholds = null)
 {
     // A batch of this size keeps the runtime busy. A row of ten columns takes about 100 bytes.
     private const int BatchRows = 4096;
@@ -35,7 +36,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     private readonly OlderValues _older = new(predictor);
 
     private readonly FileVotes? _votes =
-        predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null ? new(file, predictor.Classes) : null;
+        predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null ? new(file, predictor.Classes, thresholds) : null;
 
     public IMeasuredRows File => file;
 
@@ -200,7 +201,8 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
             var predictions = predictor.Predict(rows, out var probabilities);
             for (var at = 0; at < count && cells.MoveNext(); at++)
             {
-                var prediction = predictions[at];
+                var own = probabilities.AsMemory(at * predictor.Classes.Count, predictor.Classes.Count);
+                var prediction = thresholds?.Choose(own.Span) ?? predictions[at];
                 if (prediction.Index < 0)
                 {
                     _gaps++;
@@ -212,13 +214,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
                     _score.Add(label, prediction.Index);
                 }
 
-                yield return new PredictedRow(
-                    first + at,
-                    cells.Current,
-                    prediction,
-                    probabilities.AsMemory(at * predictor.Classes.Count, predictor.Classes.Count),
-                    []
-                );
+                yield return new PredictedRow(first + at, cells.Current, prediction, own, []);
             }
         }
     }

@@ -5,7 +5,10 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Predicting;
 
 /// <summary>Gives each recording one class: the one with the largest sum of confidence over its windows.</summary>
-internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classes)
+/// <param name="thresholds">
+/// If given, they choose by the mean probabilities. A window that a low threshold marks has little confidence, and would lose each vote.
+/// </param>
+internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classes, ClassThresholds? thresholds)
 {
     private readonly ClassCounter _score = new(classes.Count);
     private bool _hasScored;
@@ -40,14 +43,9 @@ internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classe
 
     private string? Vote(List<PredictedRow> windows)
     {
-        var sums = new double[classes.Count];
-        foreach (var found in windows.Select(static window => window.Prediction).Where(static found => found.Index >= 0))
-        {
-            sums[found.Index] += found.Confidence;
-        }
-
-        var best = sums.Index().MaxBy(static sum => sum.Item);
-        if (best.Item == 0)
+        var known = windows.FindAll(static window => window.Prediction.Index >= 0);
+        var best = thresholds is null ? MostConfident(known) : thresholds.Choose(MeanOf(known)).Index;
+        if (best < 0)
         {
             return null;
         }
@@ -55,9 +53,25 @@ internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classe
         if (file.LabelOf(windows[0].Row) is >= 0 and var label)
         {
             _hasScored = true;
-            _score.Add(label, best.Index);
+            _score.Add(label, best);
         }
 
-        return classes[best.Index];
+        return classes[best];
     }
+
+    private int MostConfident(List<PredictedRow> windows)
+    {
+        var sums = new double[classes.Count];
+        foreach (var found in windows.Select(static window => window.Prediction))
+        {
+            sums[found.Index] += found.Confidence;
+        }
+
+        var best = sums.Index().MaxBy(static sum => sum.Item);
+        return best.Item == 0 ? -1 : best.Index;
+    }
+
+    // NaN without windows.
+    private float[] MeanOf(List<PredictedRow> windows) =>
+        [.. classes.Select((_, index) => (float)(windows.Sum(window => (double)window.Probabilities.Span[index]) / windows.Count))];
 }

@@ -62,6 +62,19 @@ public sealed class FolderRunTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task A_threshold_decides_the_class_of_a_whole_recording()
+    {
+        await _sites.RunAsync(_sites.Recordings("site-1", 40, 2048), "--set", "rounds.count=3");
+        var file = _sites.Write("new.wav", new WavBytes().Of(_sites.Tone(isWorn: false, 2048)));
+
+        var usual = await _sites.PredictAsync(file);
+        var marked = await Outcome.OfAsync("model", "predict", _sites.Model, file, "--threshold", "worn=0.01");
+
+        Assert.EndsWith(",ok\n", usual.Output, StringComparison.Ordinal);
+        Assert.EndsWith(",worn\n", marked.Output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("rounds.count=1")]
     [InlineData("training.learningRate=0.001")]
