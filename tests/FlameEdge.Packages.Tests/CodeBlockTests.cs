@@ -8,6 +8,7 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
 {
     private static readonly string[] s_pages =
     [
+        "README.md",
         "docs/csharp.md",
         "docs/csharp-hosting.md",
         "docs/csharp-kinds.md",

@@ -19,7 +19,8 @@ public sealed class ReadmeAlarmTests
         var claim = string.Create(
             CultureInfo.InvariantCulture,
             $"find {rows[0]["found"]} of {rows[0]["faults"]} faults, with {Number(rows[0]["false alarms"]):0.0} false alarms a week. "
-                + $"A plain z-score finds {rule["found"]}, with {Number(rule["false alarms"]):0.0} |"
+                + $"A plain z-score finds {rule["found"]}, with {Number(rule["false alarms"]):0.0}. But false alarms are on twice as long: "
+                + $"{Number(rows[0]["sound time in alarm"]):0.0} % of the time, against {Number(rule["sound time in alarm"]):0.0} % |"
         );
         Assert.Contains(claim, _readme, StringComparison.Ordinal);
     }
