@@ -40,7 +40,7 @@ public static class AgentHost
 
     /// <summary>All commands with their options. docs/reference/commands.md is generated from them.</summary>
     internal static RootCommand Verbs(HostParts parts) =>
-        new RootCommand("FlameEdge on a gateway: takes part in jobs in which gateways learn together.")
+        new RootCommand("The FlameEdge agent: detects anomalies on a gateway, and takes part in federated learning.")
         {
             RunVerb.Create(parts),
             ServeVerb.Create(parts),

@@ -84,7 +84,7 @@ public static class FlameEdgeHost
     private static RootCommand Tree(HostParts parts) => Tree(parts, new JobSource(YamlSpecReader.Read, parts.Roles.Kinds));
 
     private static RootCommand Tree(HostParts parts, JobSource jobs) =>
-        new("FlameEdge: gateways learn together over MQTT, and their data stays on them.")
+        new("FlameEdge: federated learning and anomaly detection for edge devices, over MQTT.")
         {
             RunVerb.Create(parts, new CsvArguments(jobs, parts.Roles.Kinds)),
             CompareVerb.Create(),
@@ -96,7 +96,7 @@ public static class FlameEdgeHost
                 JobSubmitVerb.Create(jobs),
                 JobShowVerb.Create(),
             },
-            new Command("model", "Use a learned model, or check and convert a model file.")
+            new Command("model", "Predict with a trained model, or check and convert a model file.")
             {
                 ModelPredictVerb.Create(),
                 ModelInspectVerb.Create(),
@@ -114,7 +114,7 @@ public static class FlameEdgeHost
             ControllerVerb.Create(parts.Time),
             DoctorVerb.Create(parts.Engines),
             ConfigExplainVerb.Create(parts),
-            new Command("topology", "Show who learns with whom, and write the access rights for it.")
+            new Command("topology", "Show how a job's workers exchange models, and write the access rights for it.")
             {
                 TopologyExpandVerb.Create(jobs),
                 TopologyGraphVerb.Create(jobs),

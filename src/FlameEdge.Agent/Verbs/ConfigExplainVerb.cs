@@ -28,7 +28,7 @@ internal static class ConfigExplainVerb
         var asks = new Option<bool>("--broker-config")
         {
             Description =
-                "ask the broker for the configuration that was posted for the agent; "
+                "ask the broker for the configuration that was published for the agent; "
                 + "by default the last one that the agent received is read from its state folder",
         };
         verb.Add(format);

@@ -23,7 +23,7 @@ internal static class RunVerb
         var verb = new Command(
             "run",
             isTool
-                ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names."
+                ? "Train a model on CSV files, or run a job on this machine: all its workers, or only those that --worker names."
                 : "Run one or more workers of a job. A broker connects them with the others."
         );
         var arguments = new JobArguments(verb, new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds), isTool ? "table" : "text", "json");

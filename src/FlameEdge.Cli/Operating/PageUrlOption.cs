@@ -15,7 +15,7 @@ internal sealed class PageUrlOption
     /// <summary>Adds the option to a verb.</summary>
     public PageUrlOption(
         Command verb,
-        string description = "address at which people open the page, for a link in each notification; or off"
+        string description = "address at which people open the dashboard, for a link in each notification; or off"
     )
     {
         _option.Description = description;

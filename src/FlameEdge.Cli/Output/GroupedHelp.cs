@@ -9,8 +9,8 @@ internal sealed class GroupedHelp(HelpAction usual) : SynchronousCommandLineActi
 {
     private static readonly HelpGroup[] s_verbs =
     [
-        new("Commands to learn on this machine:", ["run", "compare", "model"]),
-        new("Commands to learn on a fleet of agents:", ["controller", "fleet", "job", "topology", "config"]),
+        new("Commands to train on this machine:", ["run", "compare", "model"]),
+        new("Commands for federated learning on a fleet of agents:", ["controller", "fleet", "job", "topology", "config"]),
         new("Commands to watch machines:", ["watch", "service", "learn", "live", "alarms", "view", "people"]),
         new("Commands to set up and check a plant:", ["doctor", "identity", "broker", "sensor"]),
         new("Commands for research:", ["canoe"]),

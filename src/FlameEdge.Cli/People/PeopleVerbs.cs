@@ -13,7 +13,7 @@ internal static class PeopleVerbs
     public static Command Create(ServiceMachine? other = null)
     {
         var machine = other ?? new("/", Environment.IsPrivilegedProcess, SystemCommand.RunAsync);
-        return new("people", "Manage who can log in to the page of watch and view. A change counts at once.")
+        return new("people", "Manage who can log in to the dashboard of watch and view. A change counts at once.")
         {
             Add(machine),
             List(machine),

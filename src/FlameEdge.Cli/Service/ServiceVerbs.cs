@@ -11,7 +11,7 @@ internal static class ServiceVerbs
     public static Command Create(HostParts parts, ServiceMachine? other = null)
     {
         var machine = other ?? new("/", Environment.IsPrivilegedProcess, SystemCommand.RunAsync);
-        var status = new Command("status", "Show whether the service runs, its broker, its devices and the address of its page.");
+        var status = new Command("status", "Show whether the service runs, its broker, its devices and the address of its dashboard.");
         status.SetAction(
             (parsed, token) => new ServiceReport(machine, parsed.InvocationConfiguration.Output, parts.Time).WriteAsync(token)
         );

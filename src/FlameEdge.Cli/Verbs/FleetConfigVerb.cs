@@ -27,7 +27,7 @@ internal static class FleetConfigVerb
         var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
         var from = FromOption();
         var like = LikeOption();
-        var verb = new Command("config", "Show the configuration that was posted for agents, or change some of its keys.")
+        var verb = new Command("config", "Show the configuration that was published for agents, or change some of its keys.")
         {
             pattern,
             set,

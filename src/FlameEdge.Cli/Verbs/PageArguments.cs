@@ -9,7 +9,7 @@ internal sealed class PageArguments
     private readonly Option<string> _address = new("--address")
     {
         Description =
-            "address at which browsers reach the page; 0.0.0.0 for all of this machine. "
+            "address at which browsers reach the dashboard; 0.0.0.0 for all of this machine. "
             + "Any address except 127.0.0.1 and ::1 needs TLS, and a password or people",
         DefaultValueFactory = _ => "127.0.0.1",
         HelpName = "IP",
@@ -19,12 +19,12 @@ internal sealed class PageArguments
         "--page-password-file",
         "file whose first line is the password that browsers ask for"
     );
-    private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the page's certificate, for TLS");
+    private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the dashboard's certificate, for TLS");
     private readonly Option<string?> _key = FileOption("--page-key-file", "PEM file with the key of that certificate");
     private readonly Option<string?> _people = PeopleOption();
     private readonly Option<bool> _newKey = new("--new-page-key")
     {
-        Description = "change the key in the page's address; browsers with the old one lose their access, and people log in again",
+        Description = "change the key in the dashboard's address; browsers with the old one lose their access, and people log in again",
     };
 
     /// <param name="verb">The verb to which the options are added.</param>
@@ -32,14 +32,14 @@ internal sealed class PageArguments
     /// <param name="isOfService">True to leave out the file of people, which the service keeps in its own folder.</param>
     public PageArguments(Command verb, string defaultPort, bool isOfService = false)
     {
-        _port.Description = $"port of the page; 0 for a free one. By default {defaultPort}";
+        _port.Description = $"port of the dashboard; 0 for a free one. By default {defaultPort}";
         Option[] all = [_port, _address, _password, _certificate, _key, _newKey];
         Array.ForEach(isOfService ? all : [.. all, _people], verb.Add);
     }
 
     /// <summary>The option for the file of logins.</summary>
     public static Option<string?> PeopleOption() =>
-        FileOption("--people-file", "file with the page's logins; by default flame-edge/people");
+        FileOption("--people-file", "file with the dashboard's logins; by default flame-edge/people");
 
     /// <summary>Reads the options.</summary>
     public PageSettings Read(ParseResult parsed) =>

@@ -13,7 +13,7 @@ internal static class ViewVerb
     {
         var verb = new Command(
             "view",
-            "Show a fleet's monitored sensors and its jobs on a page in your browser. People can answer questions and control jobs there."
+            "Show a fleet's sensors and jobs on a dashboard in your browser. People can answer questions and control jobs there."
         );
         var broker = new BrokerArguments(verb);
         var name = new Option<string?>("--name")
@@ -30,7 +30,7 @@ internal static class ViewVerb
         });
         verb.Add(name);
         var page = new PageArguments(verb, defaultPort: "a free one");
-        var url = new PageUrlOption(verb, "address at which people open the page through a proxy on this machine");
+        var url = new PageUrlOption(verb, "address at which people open the dashboard through a proxy on this machine");
         verb.SetAction(
             (parsed, cancellationToken) =>
                 ViewProgram.RunAsync(

@@ -20,7 +20,7 @@ internal sealed class WatchVerb : Command, IGroupedOptions
     private readonly WatchModes _modes;
 
     private WatchVerb(HostParts parts)
-        : base("watch", "Find the sensors at a broker and watch them, with a page and alarms. Or play recordings.")
+        : base("watch", "Find the sensors at a broker and detect anomalies, with a dashboard and alarms. Or replay recordings.")
     {
         _parts = parts;
         _search = new(this);

@@ -19,11 +19,11 @@ internal sealed class WatchArguments
     {
         Description = "show three simulated machines, one of which borrows a fault; needs no broker",
     };
-    private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its page" };
+    private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its dashboard" };
     private readonly Option<bool> _wait = new("--wait") { Description = "wait for a missing broker at the first start too" };
     private readonly Option<bool> _health = new("--health")
     {
-        Description = "end with 0 if watch and its page run in this folder, and can store",
+        Description = "end with 0 if watch and its dashboard run in this folder, and can store",
     };
     private readonly NotifyArguments _notify;
     private readonly PageArguments _page;

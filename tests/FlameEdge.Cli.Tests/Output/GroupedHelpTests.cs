@@ -10,7 +10,7 @@ public sealed class GroupedHelpTests
 
         var verbs = FlameEdgeHost.Verbs(FlameEdgeHost.PartsOf(null, null)).Subcommands;
         Assert.All(verbs, verb => Assert.StartsWith("Commands ", Assert.Single(rows[verb.Name]), StringComparison.Ordinal));
-        Assert.Equal(["Commands to learn on a fleet of agents:"], rows["job"]);
+        Assert.Equal(["Commands for federated learning on a fleet of agents:"], rows["job"]);
     }
 
     [Fact]

@@ -64,7 +64,7 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         _hasSucceeded = true;
         if (Page is null)
         {
-            screen.Line("--stay keeps the demo running, with its page. For your own sensors: flame-edge watch --broker mqtt://HOST");
+            screen.Line("--stay keeps the demo running, with its dashboard. For your own sensors: flame-edge watch --broker mqtt://HOST");
             return;
         }
 

@@ -208,7 +208,7 @@ internal static class ConfigKeys
             IsTree = true,
             IsSecret = true,
         },
-        new(PageUrlKey.Name, "none", "address at which people open the page, for a link in each notification", PageUrlKey.Read)
+        new(PageUrlKey.Name, "none", "address at which people open the dashboard, for a link in each notification", PageUrlKey.Read)
         {
             IsSecret = true,
         },
