@@ -49,7 +49,9 @@ public sealed class RowValueTests : IDisposable
         (double.NaN, ""),
         (float.NaN, ""),
         (Half.NaN, ""),
-        (Mode.Unknown, "Unknown"),
+        (Mode.Unknown, "0"),
+        (Mode.On, "1"),
+        (DayOfWeek.Friday, "5"),
         ((Mode)(-3), "-3"),
         (Json("1.234"), "1.234"),
         (Json("\"58,2\""), "58,2"),
@@ -67,6 +69,10 @@ public sealed class RowValueTests : IDisposable
         (false, "false"),
         ('n', "n"),
         (Mode.On, "On"),
+        (Mode.Unknown, "Unknown"),
+        (Mode.Off, "Off"),
+        (Mode.Boost, "3"),
+        (FileShare.None, "0"),
         (Json("true"), "true"),
         (JsonNode.Parse("false"), "false"),
         (JsonValue.Create(true), "true"),
@@ -145,6 +151,8 @@ public sealed class RowValueTests : IDisposable
     {
         Unknown,
         On,
+        Off,
+        Boost,
     }
 
     public void Dispose() => _model.Dispose();
@@ -195,7 +203,7 @@ public sealed class RowValueTests : IDisposable
             Json("1e999"),
         ];
         object[] times = [s_time, new DateTimeOffset(s_time, TimeSpan.Zero), DateOnly.MinValue, TimeOnly.MinValue, TimeSpan.FromDays(1.5)];
-        object[] others = [.. texts, .. large, .. times, true, Mode.On, s_id, .. s_noCells];
+        object[] others = [.. texts, .. large, .. times, true, s_id, .. s_noCells];
 
         Assert.All(others, value => AssertRefused("level", () => _model.OfRow(Row(("level", value)))));
     }

@@ -80,9 +80,17 @@ internal sealed class NumberInputs(DataDescription description, IReadOnlyList<st
             float number when !missing.HasValues => number,
             JsonElement { ValueKind: JsonValueKind.Number } json => json.TryGetDouble(out var number) ? number : double.PositiveInfinity,
             ISpanFormattable number when RowValues.IsNumber(number) => ByDigits(number),
+            Enum member when !MeansItsName(at, member) => ((IConvertible)member).ToDouble(CultureInfo.InvariantCulture),
             _ when RowValues.CellOf(value) is { } cell => NumberOf(at, cell, mark),
             _ => throw NoNumber(at, value),
         };
+
+    // Only the words of a switch, such as On, Off and Unknown, can stand in a column of numbers. Other enums are stored as their numbers.
+    private bool MeansItsName(int at, Enum member) =>
+        _takesWords[at]
+        && Array.Exists(Enum.GetNames(member.GetType()), static name => YesNoCells.MeaningOfOnly(name) is not null)
+        && member.ToString() is var word
+        && (YesNoCells.MeaningOfOnly(word) is not null || missing.IsNumberMissing(word));
 
     private double NumberOf(int at, string text, char? mark)
     {
