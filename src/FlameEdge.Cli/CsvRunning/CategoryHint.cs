@@ -35,7 +35,7 @@ internal static class CategoryHint
         }
 
         var categories = string.Join(", ", texts.Select(static name => $"{{ category: {Quoted(name)} }}"));
-        string[] numbers = [.. usable.Where(static one => one.WhyNoFeature is null).Select(static one => Quoted(one.Name))];
+        string[] numbers = [.. usable.Intersect(labels.Inputs).Select(static one => Quoted(one.Name))];
         var option = ShellWord.Of($"datasets.{CsvJob.Dataset}.features=[{string.Join(", ", numbers.Append(categories))}]");
         var remedy =
             numbers.Length > MaxListed || (entry["ahead"] ?? entry["ignore"]) is not null

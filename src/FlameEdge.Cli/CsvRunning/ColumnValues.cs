@@ -20,6 +20,7 @@ internal sealed partial class ColumnValues(string name)
 
     private readonly HashSet<double> _codes = [];
     private readonly SortedSet<string> _texts = new(StringComparer.Ordinal);
+    private readonly CounterValues _counter = new();
     private long _numbers;
     private long _others;
     private bool _differsInEachRow = true;
@@ -68,6 +69,14 @@ internal sealed partial class ColumnValues(string name)
     public bool LooksLikeIdentifier =>
         IsNumeric && !HasFractions && (IdentifierName().IsMatch(name) || (_differsInEachRow && _numbers >= RowsOfIdentifier));
 
+    /// <summary>True for a counter that may be a machine's age: it starts anew in each file, and has no name of a row number.</summary>
+    public bool IsAge =>
+        WhyNoFeature == ColumnUse.RowNumber
+        && _counter.StartsAnew
+        && !ColumnUse.IsRowName(name)
+        && !name.StartsWith("unnamed:", StringComparison.OrdinalIgnoreCase)
+        && !(IdentifierName().IsMatch(name) && !AgeName().IsMatch(name));
+
     /// <summary>Counts the column of one file.</summary>
     public void Add(NumberColumn column)
     {
@@ -77,6 +86,7 @@ internal sealed partial class ColumnValues(string name)
         _numbers = _numbers + column.Numbers;
         _others = _others + column.Odd.Count;
         Files++;
+        _counter.Add(column);
         var seen = new HashSet<double>();
         for (var row = 0; row < column.Values.Count; row++)
         {
@@ -116,4 +126,12 @@ internal sealed partial class ColumnValues(string name)
         matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex IdentifierName();
+
+    // A name such as "cycle_index" ends like that of an identifier.
+    [GeneratedRegex(
+        "cycle|zykl|stroke|shot|hour|day",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        matchTimeoutMilliseconds: 10_000
+    )]
+    private static partial Regex AgeName();
 }

@@ -136,7 +136,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var stops = $"{EarlyStopKey.Name}:";
         var holds = $"evaluation: {HeldFiles.Dataset}";
         var oldest = new MadeJob(tree, kinds, folder, lines) { Doubts = [.. new HeldFiles(labels, isAllowed: false).Doubts, .. doubts] };
-        return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
+        var made = new MadeJob(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
         {
             Doubts = [.. held.Doubts, .. doubts],
             Marks = held.KeepsRange ? [holds] : [stops, holds],
@@ -152,6 +152,14 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
                 }
                 : oldest,
         };
+        return held.KeepsRange && MachineAge.Of(labels, job, settings.TryRead(job, kinds), request.Model?.Described?.Description) is { } age
+            ? new(age.AddTo(held.TreeOf(stopping, settings)), kinds, folder, [.. lines, .. held.LinesOf(job), age.Line])
+            {
+                Doubts = made.Doubts,
+                Marks = [MachineAge.Mark],
+                Former = made,
+            }
+            : made;
     }
 
     private static string[] Merged(CsvJob job, SpecMapping tree) =>

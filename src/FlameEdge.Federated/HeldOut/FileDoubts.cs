@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>The doubts about a score on files that each have one class, such as recordings.</summary>
+/// <summary>The doubts about a score on whole files, such as recordings or the lives of machines.</summary>
 internal static class FileDoubts
 {
     // The rows of a file tend to be right or wrong together. With fewer files, each moves the accuracy by more than 0.1.
@@ -12,5 +12,7 @@ internal static class FileDoubts
 
     /// <summary>The doubt for this many whole files; null for none, and for enough.</summary>
     public static string? Few(long files) =>
-        files is > 0 and < EnoughFiles ? $"the score rests on only {files} files and may be chance: add files of other runs" : null;
+        files is > 0 and < EnoughFiles
+            ? $"the score rests on only {files} {(files == 1 ? "file" : "files")} and may be chance: add files of other runs"
+            : null;
 }

@@ -90,7 +90,7 @@ public sealed class HonestScoreTests : IDisposable
 
         Assert.Contains("1 whole file is held back for the score: pump-1.csv", run.Output, StringComparison.Ordinal);
         Assert.Equal((60 + 80, 70), (Result.Rounds[^1].Samples, Result.Rounds[^1].EvaluationRows));
-        Assert.Null(Result.Doubts);
+        Assert.Contains("rests on only 1 file and", Assert.Single(Result.Doubts ?? []), StringComparison.Ordinal);
     }
 
     [Fact]

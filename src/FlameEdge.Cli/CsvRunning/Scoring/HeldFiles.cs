@@ -25,7 +25,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
 
     /// <summary>The doubts about a score on these files.</summary>
     public IReadOnlyList<FileDoubt> Doubts =>
-        labels.ClassesOfFiles.Count > 0 && (_held.Count == 0 ? FileDoubts.Recognized(Remedy) : FileDoubts.Few(_held.Count)) is { } doubt
+        (_held.Count == 0 && labels.ClassesOfFiles.Count > 0 ? FileDoubts.Recognized(Remedy) : FileDoubts.Few(_held.Count)) is { } doubt
             ? [new(doubt)]
             : [];
 

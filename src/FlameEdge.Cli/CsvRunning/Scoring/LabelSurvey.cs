@@ -29,6 +29,9 @@ internal sealed class LabelSurvey
     /// <summary>The rows by each column of texts or whole numbers.</summary>
     public IReadOnlyList<RowGroups> Groups { get; private init; } = [];
 
+    /// <summary>The columns of numbers that all files have and a model can learn from. If the files are lives, their age is one.</summary>
+    public IReadOnlyList<ColumnValues> Inputs { get; private set; } = [];
+
     /// <summary>The doubt about a score on the last rows, if a column names machines. Files of one class have their own doubt.</summary>
     public IEnumerable<FileDoubt> MachineDoubts =>
         Groups
@@ -82,6 +85,11 @@ internal sealed class LabelSurvey
             survey.Add(table, rows);
         }
 
+        var areLives = job is { PredictsNumbers: true, Ahead: null } && survey.Ranges.SpareFiles().Count > 0;
+        survey.Inputs =
+        [
+            .. files.Columns.Where(one => one.Files == files.Paths.Count && (one.WhyNoFeature is null || (areLives && one.IsAge))),
+        ];
         return survey;
     }
 

@@ -95,6 +95,9 @@ internal static class ColumnUse
         s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase)
         || Array.Exists(s_timeNames, name => column.Name.Contains(name, StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>True for a name that programs give to the number of a row, such as <c>index</c> or <c>Unnamed: 0</c>.</summary>
+    public static bool IsRowName(string name) => s_rowNames.Contains(name, StringComparer.OrdinalIgnoreCase);
+
     // Finds cells such as 147.3k, <0.5, 21.5 ± 0.1, or mixed units. Such a column looks numeric, so users need a warning that it is not.
     private static bool HoldsNumber(string text) =>
         NumberText.TryRead(text.TrimStart('<', '>', '~', '\u2248', ' ').Split('\u00B1')[0].TrimEnd('k', 'M', ' '), '.', out _, out _);
@@ -196,8 +199,7 @@ internal static class ColumnUse
             rows = rows + 1;
         }
 
-        return others * 10L <= rows
-            || (isWhole && Array.Exists(s_rowNames, name => name.Equals(column.Name, StringComparison.OrdinalIgnoreCase)));
+        return others * 10L <= rows || (isWhole && IsRowName(column.Name));
     }
 
     private static IEnumerable<double> Values(NumberColumn column)
