@@ -18,13 +18,17 @@ public static class InputPrecision
     // The rounded mean of millions of equal values leaves a deviation below this share of it.
     private const double RoundingShare = 1e-10;
 
+    // A column whose values are all equal gets this deviation.
+    private const double OfConstant = 1;
+
     /// <summary>Returns one warning for each column that loses precision. The list is usually empty.</summary>
     public static IReadOnlyList<string> Warnings(DataDescription description) =>
         [
             .. description
-                .Features.Where(feature => ErrorOf(feature) > Tolerable)
+                .Features.Where(feature => ErrorOf(feature, description.Scale) > Tolerable)
                 .Select(feature =>
-                    feature is { Mean: [var mean], Deviation: [var deviation] } && deviation < RoundingShare * Math.Abs(mean)
+                    feature is { Mean: [var mean], Deviation: [var deviation] }
+                    && (deviation == OfConstant || deviation < RoundingShare * Math.Abs(mean))
                         ? $"column '{feature.Input}' is constant, so other values will look huge to the model. Ignore it and learn again."
                         : $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
                             + "predictor.onnx reads float32, which loses its small changes. "
@@ -32,9 +36,11 @@ public static class InputPrecision
                 ),
         ];
 
-    private static double ErrorOf(DescribedFeature feature) =>
+    private static double ErrorOf(DescribedFeature feature, double scale) =>
         feature switch
         {
+            // A constant has no changes to lose. It only harms if float32 cannot hold it.
+            { Kind: "value" or "lag", Mean: [var mean], Deviation: [OfConstant] } => Math.Abs(((float)(mean / scale) * scale) - mean),
             { Kind: "value" or "lag", Mean: [var mean], Deviation: [var deviation] } => RelativeError * Math.Abs(mean) / deviation,
             { Kind: "cycle", Offset: { } offset, Period: { } period } => RelativeError * 2 * Math.PI * Math.Abs(offset) / period,
             _ => 0,

@@ -328,6 +328,25 @@ public class PredictorFileTests
         Assert.Contains("'gap' is constant", Assert.Single(InputPrecision.Warnings(description)), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(4_136_001, 1, false)]
+    [InlineData(4_136_001, 0.01, false)]
+    [InlineData(1_000_000_007, 1, true)]
+    public void A_constant_column_is_named_only_if_float32_cannot_hold_it(double value, double scale, bool isNamed)
+    {
+        var plant = new DescribedFeature
+        {
+            Column = "plant",
+            Mean = [value * scale],
+            Deviation = [1],
+        };
+
+        var warnings = InputPrecision.Warnings(s_description with { Features = [plant], Scale = scale });
+
+        Assert.Equal(isNamed ? 1 : 0, warnings.Count);
+        Assert.All(warnings, static warning => Assert.Contains("'plant' is constant", warning, StringComparison.Ordinal));
+    }
+
     private static IReadOnlyDictionary<string, string> MetadataOf(string path)
     {
         using var session = new InferenceSession(path);
