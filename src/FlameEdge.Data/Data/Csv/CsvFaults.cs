@@ -69,19 +69,25 @@ internal static class CsvFaults
                     + $"write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset"
             );
 
-    /// <summary>The warnings about a column of numbers, one line each.</summary>
+    /// <summary>The warnings about a column of numbers, one line each. Columns may have the same line: report it once.</summary>
     public static IEnumerable<DataText> Warnings(CsvTable table, NumberColumn column)
     {
         if (column.Odd.Count > 0)
         {
-            yield return $"{table.Name:shown}:{column.Odd.Line}: column '{column.Name:shown}' holds \"{column.Odd.First}\"; "
-                + $"{Cells(column.Odd.Count, table):shown} no number and count as missing.";
+            yield return table.Shared.OfOdd(column)
+                ?? (DataText)(
+                    $"{table.Name:shown}:{column.Odd.Line}: column '{column.Name:shown}' holds \"{column.Odd.First}\"; "
+                    + $"{Cells(column.Odd.Count, table):shown} no number and count as missing."
+                );
         }
 
         if (column.Marked.Count > 0)
         {
-            yield return $"{table.Name:shown}:{column.Marked.Line}: column '{column.Name:shown}' holds \"{column.Marked.First}\"; "
-                + $"{column.Marked.Count} of {table.Count} cells count as missing.";
+            yield return table.Shared.OfMarked(column)
+                ?? (DataText)(
+                    $"{table.Name:shown}:{column.Marked.Line}: column '{column.Name:shown}' holds \"{column.Marked.First}\"; "
+                    + $"{column.Marked.Count} of {table.Count} cells count as missing."
+                );
         }
 
         if (column.WithoutUnit.Count > 0)
@@ -92,9 +98,12 @@ internal static class CsvFaults
 
         if (FarValue.Of(column.Values) is { } far)
         {
-            yield return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds "
-                + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it marks a missing value, write csv: "
-                + $"{{ missing: [{far.Value}] }}; if the line holds totals, remove it.";
+            yield return table.Shared.OfFar(far)
+                ?? (DataText)(
+                    $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds "
+                    + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it marks a missing value, write csv: "
+                    + $"{{ missing: [{far.Value}] }}; if the line holds totals, remove it."
+                );
         }
     }
 

@@ -191,7 +191,7 @@ internal sealed class CsvRows : RowTable
     public override DataReport Report(int[] rows)
     {
         var notes = _tables.SelectMany(static table => table.Notes).Concat(_times.SelectMany(static line => line.Notes));
-        DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings, .. _numbers?.Warnings ?? []];
+        DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings.Distinct(), .. _numbers?.Warnings ?? []];
         return Described(rows) with
         {
             Warnings = [.. warnings.Select(warning => warning.Whole)],

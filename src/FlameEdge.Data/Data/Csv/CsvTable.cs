@@ -213,6 +213,9 @@ internal sealed class CsvTable
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
+    /// <summary>The odd cells that many of these columns have.</summary>
+    public SharedCells Shared => field ??= new(this);
+
     /// <summary>A cache key that differs whenever files are read differently.</summary>
     public static string KeyOf(CsvSpec spec) => $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{CsvColumns.Joined(spec.Missing)}";
 

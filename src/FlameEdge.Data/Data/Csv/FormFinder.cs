@@ -11,6 +11,7 @@ internal static class FormFinder
     public const int StartChars = 1 << 16;
 
     private const int MaxUnitRows = 3;
+    private const int MaxTitleWords = 20;
 
     /// <summary>The form of a file.</summary>
     /// <param name="path">The file's path, for messages.</param>
@@ -18,12 +19,21 @@ internal static class FormFinder
     /// <param name="isWhole">True if these characters are the whole file.</param>
     /// <param name="spec">The dataset's settings, which override what is detected.</param>
     /// <param name="asked">Columns that the caller needs. A first line with one of them is a header, even if it looks like a row.</param>
-    /// <exception cref="Diagnostics.DatasetException">There is no header, or it has a name twice.</exception>
+    /// <exception cref="Diagnostics.DatasetException">There is no header, it is too long, or it has a name twice.</exception>
     public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec, IEnumerable<string> asked)
     {
         var stated = Stated(start);
         var layout = SeparatorChoice.Of(start, isWhole, spec.Separator ?? stated);
         var first = stated is null ? 0 : 1;
+        if (!isWhole && CutHeaderOf(start, layout, first) is { } cut)
+        {
+            throw SourceFile.Fault(
+                $"{path}:{cut}",
+                $"the header or first row does not end within the file's first {StartChars} characters, which is the limit; "
+                    + $"export fewer columns or shorten their names, and check that the lines have ends"
+            );
+        }
+
         if (layout.Records.Count <= first)
         {
             throw SourceFile.Fault(path, "the file is empty; a header row with the column names is expected");
@@ -47,6 +57,21 @@ internal static class FormFinder
                 ),
             _ => Made(path, layout, layout.Records[Math.Max(first, layout.Header)].Cells, Math.Max(first, layout.Header), spec),
         };
+    }
+
+    // The line of a header that the examined characters cut off; else null. Only titles or Excel's hint may stand above it.
+    private static int? CutHeaderOf(string start, CsvLayout layout, int first)
+    {
+        var above = start.AsSpan(0, start.AsSpan().LastIndexOfAny('\r', '\n') + 1);
+        if (!start.AsSpan(above.Length).ContainsAny(",;\t| "))
+        {
+            return null; // These are no columns. The reader has its own limit for a line.
+        }
+
+        var areTitles = layout.Width == 1 || layout is { Separator: ' ' or CsvRecords.Blanks, Width: <= MaxTitleWords };
+        return above.IsWhiteSpace() || (above.Length < StartChars / 2 && (areTitles || layout.Records.Count <= first))
+            ? 1 + above.Count(above.Contains('\n') ? '\n' : '\r')
+            : null;
     }
 
     // Excel's own hint, in a line above the header: sep=;

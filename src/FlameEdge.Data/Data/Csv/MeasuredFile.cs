@@ -105,6 +105,7 @@ public sealed class MeasuredFile : IMeasuredRows
                     .Numbers.Select(Numbers)
                     .OfType<NumberColumn>()
                     .SelectMany(column => CsvFaults.Warnings(_table, column))
+                    .Distinct()
                     .Select(warning => warning.Whole),
                 .. _labels?.Unknown ?? [],
             ];

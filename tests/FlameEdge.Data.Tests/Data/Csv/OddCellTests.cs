@@ -55,6 +55,49 @@ public class OddCellTests : TemporaryFiles
         Assert.Equal(0, Load(source with { Csv = new CsvSpec { Missing = ["-9999.0"] } }, standardize: s_local).Features.Span[3]);
     }
 
+    [Theory]
+    [InlineData("?", 3, 3, "data.csv:5: column 's0' holds \"?\"; 1 of 20 cells count as missing.")]
+    [InlineData("?", 4, 1, "data.csv:5: 4 columns from 's0' to 's3' hold \"?\"; 4 of their cells count as missing.")]
+    [InlineData("E-17", 71, 1, "data.csv:5: 71 columns from 's0' to 's70' hold \"E-17\"; 71 of their cells are no number")]
+    [InlineData("-9999", 71, 1, "data.csv:5: 71 columns from 's0' to 's70' hold -9999, far from all their other values.")]
+    public void An_odd_cell_in_many_columns_gets_one_line_and_hides_no_other(string cell, int columns, int lines, string first)
+    {
+        var names = Enumerable.Range(0, columns).Select(static at => $"s{at},");
+        var rows = Enumerable
+            .Range(0, 20)
+            .Select(row =>
+                string.Concat(Enumerable.Repeat(row == 3 ? $"{cell}," : $"{row * 7 % 13}.5,", columns))
+                + $"{(row == 5 ? "n/a" : $"{row % 3}")},{row % 2}\n"
+            );
+
+        var report = Survey(Csv($"{string.Concat(names)}x,label\n{string.Concat(rows)}"));
+
+        Assert.Equal(lines + 1, report.Warnings.Count);
+        Assert.StartsWith(first, report.Warnings[0], StringComparison.Ordinal);
+        Assert.StartsWith("data.csv:7: column 'x' holds", report.Warnings[^1], StringComparison.Ordinal);
+        Assert.DoesNotContain(cell, report.WarningsForOthers[0], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "c", 1)]
+    [InlineData("", "sensor", 1)]
+    [InlineData("", "", 1)]
+    [InlineData("sep=,\r\n", "c", 2)]
+    [InlineData("Line 7\n\n", "c", 3)]
+    public void A_header_beyond_the_limit_is_refused_with_the_limit(string above, string prefix, int line)
+    {
+        var header = string.Concat(Enumerable.Range(0, 20_000).Select(at => $"{prefix}{at},"));
+
+        var refusal = Refused(Csv($"{above}{header}label\n{string.Concat(Enumerable.Repeat("1,", 20_000))}0\n"));
+
+        Assert.Contains($"data.csv:{line}: the header or first row does not end within", refusal, StringComparison.Ordinal);
+        Assert.Contains("65536 characters", refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_row_beyond_that_limit_is_read_below_a_short_header() =>
+        Assert.Equal([1, 2], Load(Csv($"x,note,label\n1,{new string('a', 100_000)},0\n2,b,1\n")).Features.ToArray());
+
     [Fact]
     public void A_number_that_reads_two_ways_is_settled_by_other_cells_or_refused()
     {
