@@ -145,6 +145,12 @@ internal static class ModelFile
 
     private static void RaiseOpset(ModelProto model, string where)
     {
+        // The converter of XGBoost declares only the operators of ai.onnx.ml.
+        if (Opset(model) is null && !model.Graph.Node.Any(static node => IsStandard(node.Domain)))
+        {
+            model.OpsetImport.Add(new OperatorSetIdProto { Version = WorkingOpset });
+        }
+
         var opset = Opset(model);
         if (opset is null || opset.Version is < OldestOpset or > NewestOpset)
         {
@@ -159,12 +165,20 @@ internal static class ModelFile
         }
 
         Decompositions.Apply(model.Graph, opset.Version);
-        opset.Version = Math.Max(opset.Version, WorkingOpset);
+        var raised = Math.Max(opset.Version, WorkingOpset);
+
+        // skl2onnx may declare the set twice, and the runtime takes the last.
+        foreach (var import in model.OpsetImport.Where(import => IsStandard(import.Domain) && import.Version < WorkingOpset))
+        {
+            import.Version = raised;
+        }
+
         model.IrVersion = Math.Max(model.IrVersion, IrVersionOf(opset.Version));
     }
 
-    private static OperatorSetIdProto? Opset(ModelProto model) =>
-        model.OpsetImport.FirstOrDefault(import => import.Domain is "" or "ai.onnx");
+    private static OperatorSetIdProto? Opset(ModelProto model) => model.OpsetImport.FirstOrDefault(import => IsStandard(import.Domain));
+
+    private static bool IsStandard(string domain) => domain is "" or "ai.onnx";
 
     // The IR version released with each operator set. A runtime may reject an operator set that is newer than the file's IR version.
     private static long IrVersionOf(long opset) =>

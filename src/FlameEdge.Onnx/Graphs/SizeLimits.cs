@@ -36,6 +36,7 @@ internal static class SizeLimits
     {
         var sizes = new SizeArithmetic(forward, types);
         var constants = forward.Initializers.Keys.ToHashSet(StringComparer.Ordinal);
+        var shapes = WholeShapes(forward.Graph);
         var total = 0.0;
         foreach (var node in forward.Graph.Node)
         {
@@ -59,7 +60,12 @@ internal static class SizeLimits
 
                 // The runtime's sizes are 32-bit integers here, and a product of repeats may wrap around.
                 RefuseAbove(node.OpType == "Tile" ? Count(sizes.Of(node.Input[1])) : 0, node, node.Output[0], forward);
-                RefuseUnknown(stated, isConstant, node, forward);
+
+                // AdaBoost of scikit-learn fills a value as large as a tree's answer, whose sizes the runtime does not infer.
+                if (isConstant || node.OpType != "ConstantOfShape" || !shapes.Contains(node.Input[0]))
+                {
+                    RefuseUnknown(stated, isConstant, node, forward);
+                }
             }
         }
     }
@@ -78,6 +84,13 @@ internal static class SizeLimits
             }
         }
     }
+
+    // The lists with all sizes of another value, which is checked itself.
+    private static HashSet<string> WholeShapes(GraphProto graph) =>
+        graph
+            .Node.Where(static node => node is { OpType: "Shape", Attribute.Count: 0 })
+            .SelectMany(static node => node.Output)
+            .ToHashSet(StringComparer.Ordinal);
 
     private static Size[]? SizesOf(TensorInfo? type) => type is null ? null : Size.Of(type);
 
