@@ -122,6 +122,7 @@ internal static class FileModel
         {
             throw new ModelMismatchException(
                 $"{graph.Name} must have one input, not {graph.Graph.Input.Count}: {Names(graph.Graph.Input)}; export it with the samples as its only input"
+                    + ForScikit(graph)
             );
         }
 
@@ -131,8 +132,13 @@ internal static class FileModel
             ? input
             : throw new ModelMismatchException(
                 $"{graph.Name}: samples are float32, but the input '{input.Name}' is {type}; export the model for float32 samples, or for int64 codes"
+                    + ForScikit(graph)
             );
     }
+
+    // skl2onnx takes the types from a sample: float64 from most arrays, and an input for each column from a DataFrame.
+    private static string ForScikit(ForwardGraph graph) =>
+        graph.Model.ProducerName == "skl2onnx" ? ". In scikit-learn, fit and export it with numpy.asarray(X, numpy.float32)" : "";
 
     /// <summary>The name of the output that the loss reads.</summary>
     public static string LogitsOf(ForwardGraph graph)

@@ -51,6 +51,7 @@ internal static class NodeChecks
                 throw new ModelMismatchException(
                     $"{where}: {node.OpType} '{node.Name}' holds a graph or a sparse tensor of its own, which is not supported; "
                         + "export the model without branches and loops"
+                        + (node.OpType == "Scan" ? " (for nearest neighbours in skl2onnx: options={\"optim\": \"cdist\"})" : "")
                 );
             }
 

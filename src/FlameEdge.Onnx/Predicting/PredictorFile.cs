@@ -120,7 +120,10 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
     {
         if (model.MetadataProps.FirstOrDefault(property => property.Key == ModelMetadata.Rows) is not { } rows)
         {
-            throw new ModelMismatchException($"{name} does not describe its input rows. Use the predictor.onnx from the results of a run.");
+            throw new ModelMismatchException(
+                $"{name} does not describe its input rows. Use the predictor.onnx from the results of a run. "
+                    + $"To make one from this file: flame-edge run ROWS.csv --label COLUMN --model {name} --set rounds.count=0"
+            );
         }
 
         if (rows.Value != ModelMetadata.Measured)
