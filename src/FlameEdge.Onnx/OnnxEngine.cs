@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Solving;
 using FlameEdge.Onnx.Training;
@@ -66,4 +67,21 @@ public sealed class OnnxEngine : IEngine, IModelInputs
 
     /// <inheritdoc/>
     DescribedFile? IModelInputs.DescriptionOf(ModelSpec model) => ModelMetadata.DescriptionOf(model);
+
+    /// <inheritdoc/>
+    OutputNames? IModelInputs.OutputsOf(ModelSpec model)
+    {
+        try
+        {
+            return
+                model is { Kind: "onnx", Path: { } path } && FileLabel.Of(ModelFile.Read(model.Folder, path).Graph)?.Classes is { } classes
+                ? new(classes)
+                : null;
+        }
+        catch (ModelMismatchException)
+        {
+            // The worker that opens the model reports the fault.
+            return null;
+        }
+    }
 }

@@ -11,4 +11,7 @@ internal interface IModelInputs
 
     /// <summary>What the file records about its rows; null if no run has written it, or the file cannot be read.</summary>
     DescribedFile? DescriptionOf(ModelSpec model);
+
+    /// <summary>The classes that another tool's file lists; null if it lists none, or cannot be read.</summary>
+    OutputNames? OutputsOf(ModelSpec model) => null;
 }

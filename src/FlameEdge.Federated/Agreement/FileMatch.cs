@@ -116,7 +116,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
 
         return KnownData.Listed(
             "the class",
-            AreNumberedAlike ? present.Classes.Skip(Known.Count) : KnownData.Unknown(Known.Classes, UsedClasses())
+            AreNumberedAlike ? present.Classes.Skip(Known.Count) : KnownData.Unknown(Known.Classes, UsedClasses(present, reports))
         );
     }
 
@@ -125,8 +125,8 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         && known.IsClass == own.IsClass
         && (known.Unit ?? own.Unit) == (own.Unit ?? known.Unit);
 
-    // The labels 10 and 20 make the classes 0 to 20, of which most have no row.
-    private IEnumerable<string> UsedClasses() =>
+    /// <summary>The classes that a model must know. The labels 10 and 20 make the classes 0 to 20, of which most have no row.</summary>
+    public static IEnumerable<string> UsedClasses(DataDescription present, IReadOnlyList<DataReport> reports) =>
         present.Labels == LabelKind.Numbers && reports.All(static report => report.NamedClasses is null)
             ? reports.SelectMany(static report => report.Classes).Where(static found => found.Rows > 0).Select(static found => found.Name)
             : present.Classes;

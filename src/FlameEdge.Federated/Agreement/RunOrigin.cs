@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Modules;
@@ -16,8 +17,12 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
         : engines.OfType<IModelInputs>().FirstOrDefault()?.DescriptionOf(model)
     );
 
-    /// <summary>True if the job starts from a model file that describes its rows.</summary>
-    public bool HasFile => _file.Value is not null;
+    private readonly Lazy<OutputNames?> _outputs = new(() =>
+        job.Model is { IsOnlyScored: true } model ? engines.OfType<IModelInputs>().FirstOrDefault()?.OutputsOf(model) : null
+    );
+
+    /// <summary>True if the job starts from a model file that describes its rows, or only scores one that lists its classes.</summary>
+    public bool HasFile => _file.Value is not null || _outputs.Value is not null;
 
     /// <summary>The description to learn by. Its doubts name what the first model does not know.</summary>
     /// <param name="present">The merged reports.</param>
@@ -47,7 +52,30 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
 
     /// <summary>The description with the columns, scale and classes of the job's model file, as far as they cover the data.</summary>
     public DataDescription ByFile(DataDescription present, IReadOnlyList<DataReport> reports) =>
-        _file.Value is not { } file ? present
+        _file.Value is not { } file ? ByOutputs(present, reports)
         : job.Rounds.Count == 0 ? new FileMatch(file, present, reports).DescribeScored()
         : new FileMatch(file, present, reports).Describe(job.Model is { RenewsLastLayer: true });
+
+    // Classes with other names than the file's keep their order.
+    private DataDescription ByOutputs(DataDescription present, IReadOnlyList<DataReport> reports)
+    {
+        if (
+            _outputs.Value is not { } outputs
+            || present is not { Labels: LabelKind.Names or LabelKind.Numbers, Measured: null, PredictsInput: false }
+            || present.Classes.SequenceEqual(outputs.All, StringComparer.Ordinal)
+        )
+        {
+            return present;
+        }
+
+        if (outputs.Cover(FileMatch.UsedClasses(present, reports)))
+        {
+            var isNumbered = outputs.AreIndices && present.Labels == LabelKind.Numbers;
+            return present with { Labels = isNumbered ? LabelKind.Numbers : LabelKind.Names, Classes = outputs.All };
+        }
+
+        return outputs.ConflictWith(present.Classes) is { } conflict
+            ? throw new DatasetException($"the model file {conflict}; correct the labels, or score another file")
+            : present;
+    }
 }

@@ -1,7 +1,6 @@
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Topology;
-using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
 
@@ -20,7 +19,7 @@ internal static class ClassifierHead
             .Node.SelectMany(node => node.Output.Select(output => (output, node)))
             .DistinctBy(pair => pair.output)
             .ToDictionary(pair => pair.output, pair => pair.node, StringComparer.Ordinal);
-        var scores = graph.Output.Where(output => !IsLabel(output)).ToList();
+        var scores = graph.Output.Where(output => !FileLabel.IsLabel(output)).ToList();
         if (
             scores is not [{ Name: not "logits" } score]
             || (LogitsOf(score.Name, makers) ?? (graph.Output.Count > 1 ? score.Name : null)) is not { } logits
@@ -69,9 +68,6 @@ internal static class ClassifierHead
 
     // The softmax of the two logits 0 and z equals the sigmoid of z. A Constant node is used, because a stored tensor would be trained.
     private static Value Widened(Value z) => z * z.Graph.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f])));
-
-    private static bool IsLabel(ValueInfoProto output) =>
-        output.Type?.TensorType is { } type && (DataType)type.ElemType is DataType.Int64 or DataType.Int32 or DataType.String;
 
     // Returns null if the value is not a probability. Older operator sets wrap Softmax in changes of shape.
     private static string? LogitsOf(string value, Dictionary<string, NodeProto> makers)

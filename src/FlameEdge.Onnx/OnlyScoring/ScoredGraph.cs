@@ -36,6 +36,11 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         }
 
         var described = ModelMetadata.DescriptionOf(model);
+        if (described is null)
+        {
+            ReversedVectors.Check(model.Graph, name);
+        }
+
         var map = predicts == PredictionKind.Input ? PatchNetwork.MapShapeOf(model.Graph) : null;
         if (described is { IsPredictor: true })
         {
@@ -44,7 +49,8 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         }
 
         SpareOutputs.Show(model.Graph);
-        if (predicts == PredictionKind.Class)
+        var label = predicts == PredictionKind.Class && FileLabel.Of(model.Graph) is { IsHighestScore: false } own ? own : null;
+        if (predicts == PredictionKind.Class && label is null)
         {
             ClassifierHead.Remove(model.Graph);
         }
@@ -61,7 +67,9 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
             return mapped;
         }
 
-        var output = FileModel.LogitsOf(graph);
+        var output = label is null
+            ? FileModel.LogitsOf(graph)
+            : new LabelledScores(new(graph.Model, layout.Shape, codes), label, name).Append(outputs);
 
         // scikit-learn puts the probabilities of each row into a table.
         var table = graph.Graph.Node.FirstOrDefault(node => node is { OpType: "ZipMap", Input.Count: 1 } && node.Output[0] == output);
@@ -88,6 +96,14 @@ internal sealed record ScoredGraph(ModelProto Model, IReadOnlyList<int> Shape, W
         var writer = new GraphWriter(Model.Graph);
         EndAt(Model.Graph, writer.Op("Max", writer.Existing(Model.Graph.Output[0].Name), writer.Scalar(LeastProbability)).Log().Name);
         State([OpenWidth]);
+    }
+
+    /// <summary>A copy whose only output is one of this graph's values.</summary>
+    public ScoredGraph CutAt(string value)
+    {
+        var copy = this with { Model = Model.Clone() };
+        EndAt(copy.Model.Graph, value);
+        return copy;
     }
 
     private long[] StateSizes(string name, int outputs, PredictionKind predicts)

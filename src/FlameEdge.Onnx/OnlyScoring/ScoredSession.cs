@@ -26,8 +26,15 @@ internal sealed class ScoredSession(ScoredGraph graph, string name, int outputs,
 
     /// <summary>Runs a few made rows. Returns true if the outputs of each are probabilities, as those of a random forest are.</summary>
     /// <inheritdoc cref="Run" path="/exception"/>
-    public bool GivesProbabilities() =>
-        Run(MadeRows(), TrialRows).Chunk(outputs).All(static row => row.Min() > -Rounding && Math.Abs(row.Sum() - 1) < Rounding);
+    public bool GivesProbabilities() => Run(MadeRows(), TrialRows).Chunk(outputs).All(AreProbabilities);
+
+    /// <summary>True if the outputs of a row are not negative and add up to 1.</summary>
+    public static bool AreProbabilities(float[] row) => row.Min() > -Rounding && Math.Abs(row.Sum() - 1) < Rounding;
+
+    /// <summary>The outputs of a few made rows, whatever their number is.</summary>
+    /// <exception cref="ModelMismatchException">The model cannot run, or gives no values.</exception>
+    public float[][] TrialAnswers() =>
+        Answer(MadeRows(), TrialRows).Values is [_, ..] values ? [.. values.Chunk(values.Length / TrialRows)] : throw OtherOutputs(0);
 
     /// <summary>The sizes of one row's output. The runtime cannot infer them behind some operators, so made rows are run.</summary>
     /// <exception cref="ModelMismatchException">The model cannot run.</exception>

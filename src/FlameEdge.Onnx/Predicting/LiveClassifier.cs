@@ -64,9 +64,9 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         IReadOnlyList<IEngine> engines
     )
     {
-        if (!ModuleFile.IsSafetensors(content) && !PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
+        if (!ModuleFile.IsSafetensors(content) && ModelFile.Parse(content, name) is var model && !PredictorFile.IsPredictor(model))
         {
-            return new OwnClassifier(content, name, values, classes);
+            return OwnClassifier.Open(content, model, name, values, classes);
         }
 
         var predictor = Predictor.Open(PredictorFile.Parse(content, name), name, engines);

@@ -4,18 +4,25 @@ using FlameEdge.Files;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology;
+using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>
 /// A classifier that the user made elsewhere. Its input is the values of a window, in order. Its outputs are the dataset's classes, in
-/// order.
+/// order, unless the file lists these classes itself.
 /// </summary>
 internal sealed class OwnClassifier : IWindowClassifier
 {
+    private const float Rounding = 1e-5f;
+
     private readonly InferenceSession _session;
     private readonly RunOptions _options = Sessions.NewRunOptions();
     private readonly string _output;
@@ -25,7 +32,7 @@ internal sealed class OwnClassifier : IWindowClassifier
     private readonly int[]? _order;
     private readonly CallGuard _calls;
 
-    public OwnClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
+    private OwnClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
         var valueCount = values.Count;
         if (classes.Count == 0)
@@ -72,6 +79,30 @@ internal sealed class OwnClassifier : IWindowClassifier
     /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
 
+    /// <summary>Opens a file. One with a label of its own answers with that label, as in a job that scores it.</summary>
+    /// <param name="model">The parsed <paramref name="content"/>. It is changed.</param>
+    /// <exception cref="ModelMismatchException">The file does not fit the values or the classes.</exception>
+    public static OwnClassifier Open(
+        byte[] content,
+        ModelProto model,
+        string name,
+        IReadOnlyList<string> values,
+        IReadOnlyList<string> classes
+    )
+    {
+        if (
+            FileLabel.Of(model.Graph) is not { } label
+            || model.Graph.Input.Any(static input => input.Type?.TensorType?.Shape?.Dim.Count != 2)
+        )
+        {
+            return new(content, name, values, classes);
+        }
+
+        var named = label.Classes is { } listed ? ClassesOf(new(listed), name, classes) : classes;
+        var scored = ScoredGraph.Of(model, name, [values.Count], label.Classes?.Count ?? named.Count, PredictionKind.Class);
+        return new(scored.Model.ToByteArray(), name, values, named);
+    }
+
     /// <inheritdoc/>
     public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window)
     {
@@ -107,11 +138,17 @@ internal sealed class OwnClassifier : IWindowClassifier
         }
 
         var best = Scoring.ArgMax(_probabilities);
-        return float.IsNaN(_probabilities[best]) ? null : (Classes[best], _probabilities[best]);
+        return float.IsNaN(_probabilities[best]) ? null : (Classes[best], Math.Min(_probabilities[best], 1));
     }
 
     /// <inheritdoc/>
     public void Dispose() => _calls.Close();
+
+    private static IReadOnlyList<string> ClassesOf(OutputNames outputs, string name, IReadOnlyList<string> classes) =>
+        outputs.Cover(classes) && (classes.Count > 0 || !outputs.AreIndices) ? outputs.All
+        : outputs.ConflictWith(classes) is { } conflict
+            ? throw new ModelMismatchException($"{name} {conflict}; correct the dataset's 'classes', or use another file")
+        : classes;
 
     private void Free()
     {
@@ -134,7 +171,7 @@ internal sealed class OwnClassifier : IWindowClassifier
             : ([1, samples, fields], [.. Enumerable.Range(0, fields * samples).Select(at => (at % fields * samples) + (at / fields))]);
     }
 
-    // Outputs that are not a probability distribution are treated as logits.
+    // Outputs that are not a probability distribution are treated as logits. The shares of a forest's trees may add up to just over 1.
     private static bool IsDistribution(float[] values) =>
-        Array.TrueForAll(values, static value => value is >= 0 and <= 1) && Math.Abs(values.Sum() - 1) < 1e-3;
+        Array.TrueForAll(values, static value => value is >= -Rounding and <= 1 + Rounding) && Math.Abs(values.Sum() - 1) < 1e-3;
 }

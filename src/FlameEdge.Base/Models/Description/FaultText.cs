@@ -14,7 +14,8 @@ internal static class FaultText
     public static DataText ColumnHint(string name, IReadOnlyCollection<string> columns) =>
         DataText.Of(Hint(name, columns), "; the log of the gateway lists the file's columns");
 
-    private static string Listed(IReadOnlyCollection<string> known) =>
+    /// <summary>The first names, each in quotes.</summary>
+    public static string Listed(IReadOnlyCollection<string> known) =>
         string.Join(", ", known.Take(12).Select(name => $"'{Short(name)}'")) + (known.Count > 12 ? $" and {known.Count - 12} more" : "");
 
     /// <summary>Shortens a text from a file to one printable line for a message.</summary>
