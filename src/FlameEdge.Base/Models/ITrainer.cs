@@ -110,4 +110,12 @@ public sealed record EvaluationResult(int Samples, double Accuracy, double Loss)
 
     /// <summary>The rows that each class would get with lower thresholds; null if they are not counted.</summary>
     internal ThresholdCounts? Thresholds { get; init; }
+
+    /// <summary>True if the public figures are equal.</summary>
+    public bool Equals(EvaluationResult? other) => other is not null && Figures().Equals(other.Figures());
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => Figures().GetHashCode();
+
+    private (int, double, double, ConfusionMatrix?, IReadOnlyList<NumberScore>?) Figures() => (Samples, Accuracy, Loss, Matrix, Numbers);
 }

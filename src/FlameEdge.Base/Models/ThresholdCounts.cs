@@ -7,7 +7,7 @@ namespace FlameEdge.Models;
 /// For each class and each of <see cref="Steps"/>: the rows whose probability of the class is at least that step. The steps are fixed, so
 /// the counts of several workers can be added before the share of each class is known. Not thread-safe.
 /// </summary>
-internal sealed class ThresholdCounts : IEquatable<ThresholdCounts>
+internal sealed class ThresholdCounts
 {
     // Workers of all releases exchange counts for these steps. Other steps need another key in their messages.
     private static readonly double[] s_steps = [0.001, 0.002, 0.003, 0.005, 0.01, 0.02, 0.03, 0.04, 0.05, 0.07, 0.1, 0.15, 0.2, 0.3, 0.4];
@@ -74,15 +74,6 @@ internal sealed class ThresholdCounts : IEquatable<ThresholdCounts>
 
     /// <summary>A copy that later rows do not change.</summary>
     public ThresholdCounts Copy() => new([.. _counts]);
-
-    /// <inheritdoc/>
-    public bool Equals(ThresholdCounts? other) => other is not null && _counts.AsSpan().SequenceEqual(other._counts);
-
-    /// <inheritdoc/>
-    public override bool Equals(object? obj) => Equals(obj as ThresholdCounts);
-
-    /// <inheritdoc/>
-    public override int GetHashCode() => HashCode.Combine(_counts.Length, _counts[0], _counts[1]);
 
     private static int PlaceOf(int index, int step) => ((index * s_steps.Length) + step) * 2;
 }
