@@ -110,6 +110,8 @@ public sealed record Prediction(
         };
     }
 
+    private static ArgumentException Refusal(string problem, string parameter) => new(problem, parameter);
+
     private Prediction With(IEnumerable<KeyValuePair<string, double>> thresholds)
     {
         if (Classes.Count == 0 || Classes.Count != Probabilities.Count)
@@ -118,7 +120,7 @@ public sealed record Prediction(
         }
 
         var found = ClassThresholds
-            .Of(Classes, thresholds, static problem => new ArgumentException(problem, nameof(thresholds)))
+            .Of(Classes, thresholds, static problem => Refusal(problem, nameof(thresholds)))
             .Choose([.. Probabilities.Select(static probability => (float)probability)]);
         return this with { Class = found.Index < 0 ? null : found.Class, Confidence = found.Confidence };
     }
