@@ -8,7 +8,7 @@ using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Cli.CsvRunning;
+namespace FlameEdge.Cli.CsvRunning.Forecasts;
 
 /// <summary>Gives the job of <c>--ahead</c> the hour and the weekday, if its files have dates.</summary>
 internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindCatalog kinds)
