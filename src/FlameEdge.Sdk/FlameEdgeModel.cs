@@ -107,6 +107,7 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// A value means what its cell means in a CSV file, in every culture: <c>"58,2"</c> is 58.2, <c>"n/a"</c> and <see cref="DBNull"/> are
     /// missing, a bool is <c>true</c> or <c>false</c>, and an enum is its name. JSON values count as what they hold.
     /// In place of <c>calendar hour</c> and <c>calendar weekday</c>, give the time column as a <see cref="DateTime"/>.
+    /// The older values of a forecast with <c>history</c>, such as <c>power 6d before</c>, may be left out.
     /// </param>
     /// <exception cref="ArgumentException">
     /// A column is missing, or its value is of another kind than the model learned from, is too large, or can be read in two ways, as

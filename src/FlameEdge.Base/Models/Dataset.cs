@@ -224,7 +224,7 @@ public sealed class Dataset
         var scaled = new float[values.Length];
         for (var i = 0; i < scaled.Length; i++)
         {
-            scaled[i] = labels[i % labels.Count].Scaled(values[i]);
+            scaled[i] = labels[i % labels.Count].Scaled(values[i] - measured.StartAt(i));
         }
 
         return scaled;

@@ -44,5 +44,8 @@ internal static class JoinedRows
                 // All datasets share one description, so all have measured values.
                 Values = datasets.SelectMany(static data => data.Measured!.Values.ToArray()).ToArray(),
                 Last = datasets.SelectMany(static data => data.Measured!.Last.ToArray()).ToArray(),
+                LastWeek = datasets.All(static data => data.Measured is { LastWeek.IsEmpty: false })
+                    ? datasets.SelectMany(static data => data.Measured!.LastWeek.ToArray()).ToArray()
+                    : default,
             };
 }

@@ -18,6 +18,12 @@ public sealed record MeasuredLabels(ReadOnlyMemory<double> Values, IReadOnlyList
     public ReadOnlyMemory<double> Last { get; init; }
 
     /// <summary>
+    /// The newest known value at the weekday and hour of each row's forecast: [rows, labels]. NaN if there is none. Empty without such
+    /// values, and if they are those of <see cref="Last"/>.
+    /// </summary>
+    internal ReadOnlyMemory<double> LastWeek { get; init; }
+
+    /// <summary>
     /// For each row, the number of leading rows whose labels were known when this row and all later rows were measured. Empty if the labels
     /// of all earlier rows were always known.
     /// </summary>
@@ -26,12 +32,16 @@ public sealed record MeasuredLabels(ReadOnlyMemory<double> Values, IReadOnlyList
     /// <summary>The number of values in one row.</summary>
     internal int Width => Math.Max(1, Labels.Count);
 
+    /// <summary>What a model's output is added to at a place of <see cref="Values"/>: the present value for a change, or else 0.</summary>
+    internal double StartAt(int place) => Labels[place % Labels.Count].IsChange ? Last.Span[place] : 0;
+
     /// <summary>The values of some rows, in the order given.</summary>
     internal MeasuredLabels Of(IReadOnlyList<int> rows) =>
         this with
         {
             Values = Of(Values, rows),
             Last = Last.IsEmpty ? Last : Of(Last, rows),
+            LastWeek = LastWeek.IsEmpty ? LastWeek : Of(LastWeek, rows),
             LabelledBefore = default,
         };
 

@@ -22,6 +22,11 @@ public sealed class NumberCounter(MeasuredLabels measured)
             if (_isFinite)
             {
                 _labels[at].Add(measured.Values.Span[place], predicted[at], measured.Last.IsEmpty ? null : measured.Last.Span[place]);
+                if (!measured.LastWeek.IsEmpty)
+                {
+                    _labels[at]
+                        .AddWeek(measured.Values.Span[place], predicted[at], measured.Last.Span[place], measured.LastWeek.Span[place]);
+                }
             }
         }
     }
@@ -39,6 +44,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _fromLast = new(),
             _measured = new();
         private readonly ClassCounter _bins = new(NumberBins.Count);
+        private (MomentsCounter Errors, MomentsCounter FromLast, MomentsCounter FromWeek)? _week;
 
         public void Add(double value, double predicted, double? last)
         {
@@ -61,13 +67,21 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _bins.Add(NumberBins.Of(label.Scaled(value)), NumberBins.Of(label.Scaled(predicted)));
         }
 
+        public void AddWeek(double value, double predicted, double last, double lastWeek)
+        {
+            if (!label.IsClass && double.IsFinite(last) && double.IsFinite(lastWeek))
+            {
+                var week = _week ??= (new(), new(), new());
+                week.Errors.Add(Math.Abs(predicted - value));
+                week.FromLast.Add(Math.Abs(value - last));
+                week.FromWeek.Add(Math.Abs(value - lastWeek));
+            }
+        }
+
         public NumberSums ToSums(bool hasLast) =>
-            new(
-                _errors.ToMoments(),
-                _fromMean.ToMoments(),
-                hasLast ? _fromLast.ToMoments() : null,
-                _measured.ToMoments(),
-                _bins.ToMatrix()
-            );
+            new(_errors.ToMoments(), _fromMean.ToMoments(), hasLast ? _fromLast.ToMoments() : null, _measured.ToMoments(), _bins.ToMatrix())
+            {
+                Week = _week is var (errors, last, week) ? new(errors.ToMoments(), last.ToMoments(), week.ToMoments()) : null,
+            };
     }
 }

@@ -22,6 +22,9 @@ internal sealed record NumberSums(
     /// <summary>The rows by their error, for an autoencoder; otherwise null.</summary>
     public ErrorSpread? Spread { get; init; }
 
+    /// <summary>The sums for last week's value; null if no row has one. Releases up to 0.4.0 send none.</summary>
+    public WeekSums? Week { get; init; }
+
     /// <summary>True for the errors of good parts from patches. No simpler model gives such errors, so they have no baseline.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AreOfPatches { get; init; }
@@ -46,6 +49,7 @@ internal sealed record NumberSums(
         )
         {
             Spread = other.Spread is null ? null : Spread?.Plus(other.Spread),
+            Week = WeekSums.Plus(Week, other.Week),
             AreOfPatches = AreOfPatches && other.AreOfPatches,
         };
 
@@ -55,6 +59,7 @@ internal sealed record NumberSums(
         && FromMean.Count == rows
         && (FromLast?.Count ?? rows) == rows
         && Measured.Count == rows
+        && Week?.AreWithin(rows) != false
         && (
             Matrix is null ? Spread?.IsOf(rows) == true : Spread is null && Matrix.Rows == rows && Matrix.Classes.Count == NumberBins.Count
         );
@@ -66,6 +71,7 @@ internal sealed record NumberSums(
         {
             Mean = ErrorOf(FromMean),
             Last = FromLast is null ? null : ErrorOf(FromLast),
+            LastWeek = Week?.ToScore(),
         };
         if (AreOfPatches && Spread is not null)
         {

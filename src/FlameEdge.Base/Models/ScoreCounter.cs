@@ -44,7 +44,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
             _numbers ??= new(measured);
             for (var label = 0; label < outputs.Length; label++)
             {
-                _values[label] = measured.Labels[label].Of(outputs[label]);
+                _values[label] = measured.Labels[label].Of(outputs[label]) + measured.StartAt((row * outputs.Length) + label);
             }
 
             _numbers.Add(_values, row);

@@ -15,6 +15,9 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     /// <summary>The label of the errors of good parts that are learned from patches.</summary>
     internal const string Patch = "patch";
 
+    // On fewer rows, and only a part of all, last week's value may win by chance.
+    private const int FewestOfWeek = 30;
+
     // Messages omit null members, and their readers reject a message that lacks a constructor parameter.
     [JsonConstructor]
     internal NumberScore(string label, long rows, double mae, double rmse)
@@ -25,6 +28,9 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
 
     /// <summary>Errors of a baseline that predicts the newest known value. Missing if the value is known only afterwards.</summary>
     public NumberError? Last { get; init; }
+
+    /// <summary>Compares a forecast with last week's value. Missing if no row of a file has one, and for whole weeks ahead.</summary>
+    public WeekScore? LastWeek { get; init; }
 
     /// <summary>Measured values against predicted ones, in steps of a quarter of a deviation. Only the newest round has it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
@@ -49,7 +55,14 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     /// model is better.
     /// </summary>
     [JsonIgnore]
-    public string? Doubt => Simpler() is var (name, error) ? $"{Label}: error {Error}, no better than {name} ({Text(error)})" : null;
+    public string? Doubt =>
+        (Simpler(), BetterWeek()) switch
+        {
+            (var (name, error), null) => $"{Label}: error {Error}, no better than {name} ({Text(error)})",
+            (var (name, error), { } week) => $"{Label}: error {Error}, no better than {name} ({Text(error)}) and {week}",
+            (null, { } week) => $"{Label}: error {Error}, no better than {week}",
+            _ => null,
+        };
 
     /// <summary>True for the errors of good parts that are learned from patches.</summary>
     internal bool IsOfPatches => this is { Label: Patch, Limit: not null };
@@ -69,6 +82,11 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
             },
             CultureInfo.InvariantCulture
         );
+
+    private string? BetterWeek() =>
+        LastWeek is not { } week || week.ModelMae < week.Mae || week.Rows < Math.Min(Rows, FewestOfWeek) ? null
+        : week.Rows == Rows ? $"last week's value ({Text(week.Mae)})"
+        : $"last week's value ({Text(week.Mae)} against {Text(week.ModelMae)} on the {week.Rows} rows that have one)";
 
     // The model is compared with the better of the two baselines.
     private (string Name, double Error)? Simpler()

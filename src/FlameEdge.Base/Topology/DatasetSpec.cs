@@ -233,6 +233,15 @@ public sealed record SourceSpec
     /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>. Releases up to 3bb77835 cannot read it.</summary>
     internal bool NamesCalendar { get; init; }
 
+    /// <summary>True if the model learns the later value less the present one.</summary>
+    internal bool LearnsChange { get; init; }
+
+    /// <summary>True if the changes since yesterday and in the last week are features.</summary>
+    internal bool HasHistory { get; init; }
+
+    /// <summary>True if the job has the key <c>learn</c> or <c>history</c>, with any value. Releases up to 0.4.0 cannot read it.</summary>
+    internal bool NamesChange { get; init; }
+
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
 

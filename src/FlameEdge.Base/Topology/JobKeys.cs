@@ -143,6 +143,8 @@ public static class JobKeys
         "time",
         "hold",
         "calendar",
+        "learn",
+        "history",
         "ignore",
         "window",
         "size",

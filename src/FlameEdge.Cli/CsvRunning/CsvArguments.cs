@@ -130,6 +130,8 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         var made = Make(format, request, settings, folder, parsed.InvocationConfiguration.Error, cancellationToken);
         made.BeforeSolving = () =>
             Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
+        made.BeforeChange = () =>
+            Make(format, request with { IsBeforeChange = true }, settings, folder, TextWriter.Null, cancellationToken);
         return made;
     }
 

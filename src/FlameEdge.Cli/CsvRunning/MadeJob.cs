@@ -20,6 +20,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 {
     private const string Predictor = "predictor.onnx";
     private const string LastLayer = "lastLayer:";
+    private const string Change = "learn: change";
 
     // Longer jobs are shortened on the screen. Only a long list of files makes a job that long.
     private const int ShownLines = 40;
@@ -43,6 +44,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Makes the job of releases that had no key <c>lastLayer</c>.</summary>
     public Func<MadeJob>? BeforeSolving { get; set; }
 
+    /// <summary>Makes the job of releases that had no key <c>learn</c>.</summary>
+    public Func<MadeJob>? BeforeChange { get; set; }
+
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
 
@@ -59,6 +63,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     public IMadeJob ForResume() =>
         SavedJob.Read(Folder) switch
         {
+            { } saved when BeforeChange is { } make && Has(_text, Change) && !Has(saved, Change) => make().ForResume(),
             { } saved when Has(saved, LastLayer) => this,
             not null when BeforeSolving is { } make && Has(_text, LastLayer) => make().ForResume(),
             { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Live;
 using FlameEdge.Rounds;
 using Spectre.Console;
 
@@ -49,6 +50,17 @@ internal static class NumberTable
         }
 
         Terminal.Show(output, table);
+        foreach (var number in NumberSummary.Brief(numbers))
+        {
+            if (number.LastWeek is { } week)
+            {
+                output.WriteLine(
+                    $"{PlainText.Of(number.Label)}, mean errors on the {week.Rows} rows with a value from last week: "
+                        + $"the model {Text(week.ModelMae)}, the last value {Text(week.LastMae)}, last week's value {Text(week.Mae)}"
+                );
+            }
+        }
+
         if (numbers[0].Limit is { } limit)
         {
             output.WriteLine($"A row is unusual if its error is above {Text(limit)}. Of the scored rows, at most 1 % are.");

@@ -47,6 +47,15 @@ internal static class WorthText
             return null;
         }
 
+        // A forecast from the label's own values uses only what is known.
+        if (
+            sources is [_, ..]
+            && sources.TrueForAll(static one => one is { LearnsChange: true, Features: [var only] } && only.Column == one.Label)
+        )
+        {
+            return null;
+        }
+
         var remedy =
             sources.Count == 0
                 ? hasWindows
@@ -58,7 +67,9 @@ internal static class WorthText
         var question = hasWindows
             ? "Each name begins with its column. Are these columns known when you predict?"
             : "Are these known when you predict?";
-        var lags = sources.Exists(static source => source.Lags.Count > 0) ? " To leave out an older value of the label, change lags." : "";
+        var lags = sources.Exists(static source => source is { Lags.Count: > 0, HasHistory: false })
+            ? " To leave out an older value of the label, change lags."
+            : "";
         var ahead = sources.Exists(static source => source.Ahead is not null) ? "The label's name here means its present value. " : "";
         return $"{ahead}{question} If not, {remedy}.{lags}";
     }

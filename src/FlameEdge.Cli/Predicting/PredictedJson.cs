@@ -35,6 +35,12 @@ internal static class PredictedJson
             JsonSerializer.Serialize(json, prediction.Matrix, PredictionJson.Default.ConfusionMatrix);
         }
 
+        if (prediction.Doubts is { } doubts)
+        {
+            json.WritePropertyName("doubts");
+            JsonSerializer.Serialize(json, doubts, PredictionJson.Default.IReadOnlyListString);
+        }
+
         if (prediction.HasFileClass)
         {
             json.WritePropertyName("fileMatrix");
@@ -118,4 +124,5 @@ internal static class PredictedJson
 [JsonSerializable(typeof(ConfusionMatrix))]
 [JsonSerializable(typeof(DescribedWindow))]
 [JsonSerializable(typeof(IReadOnlyList<NumberScore>))]
+[JsonSerializable(typeof(IReadOnlyList<string>))]
 internal sealed partial class PredictionJson : JsonSerializerContext;

@@ -96,7 +96,7 @@ internal static class ModelPredictVerb
 
     private static void WriteTotals(TextWriter error, FilePrediction prediction)
     {
-        WriteLines(error, new[] { prediction.Gaps, prediction.Unusual, prediction.NotTested }.OfType<string>());
+        WriteLines(error, new[] { prediction.Gaps, prediction.WithoutHistory, prediction.Unusual, prediction.NotTested }.OfType<string>());
         if (prediction.Matrix is { } matrix)
         {
             ClassTable.Write(error, matrix);
@@ -109,6 +109,7 @@ internal static class ModelPredictVerb
         }
 
         NumberTable.Write(error, prediction.Numbers);
+        WriteLines(error, (prediction.Doubts ?? []).Select(static doubt => $"warning: {doubt}"));
     }
 
     // An export may need the form that the model's job states.

@@ -21,7 +21,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         var rows = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
         if (dataset.HoldOut == 0)
         {
-            return new(table, rows, rows, []);
+            return new(dataset.IsScored ? table : table.ForLearning(rows), rows, rows, []);
         }
 
         var (learned, held) = HoldOut.Cut(table, rows, dataset.HoldOut);
@@ -38,7 +38,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
         }
 
-        return new(table, dataset.IsScored ? held : apart, apart, held) { Overlapping = learned.Length - apart.Length };
+        return new(table.ForLearning(apart), dataset.IsScored ? held : apart, apart, held) { Overlapping = learned.Length - apart.Length };
     }
 
     /// <summary>All rows of a table, in their order.</summary>

@@ -119,6 +119,9 @@ internal abstract class RowTable
     /// <summary>The training rows that share no sample with a held-out row.</summary>
     public virtual int[] Apart(int[] learned, Func<IEnumerable<int>> held) => learned;
 
+    /// <summary>The table as training sees it. Only the given training rows may differ.</summary>
+    public virtual RowTable ForLearning(int[] learned) => this;
+
     /// <summary>Describes the given rows.</summary>
     public virtual DataReport Report(int[] rows)
     {

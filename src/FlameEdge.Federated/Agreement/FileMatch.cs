@@ -26,6 +26,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     /// <param name="hasNewOutputs">True if the job replaces the model's last layer.</param>
     public DataDescription Describe(bool hasNewOutputs)
     {
+        RequireNetwork();
         var scale = new FileScale(file, present);
         if ((LackOfInputs() ?? LackOfOutputs()) is { } lack)
         {
@@ -44,6 +45,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     /// <exception cref="DatasetException">The file does not fit the data.</exception>
     public DataDescription DescribeScored()
     {
+        RequireNetwork();
         var isLocal = file.IsPredictor && present.Standardize == "local" && Known.Standardize != "local";
         if ((LackOfForm() ?? LackOfOutputs() ?? (isLocal ? "rows with standardize: local" : null)) is { } lack)
         {
@@ -65,6 +67,14 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
             Measured = file.IsPredictor ? Known.Measured : scored.Measured,
             Doubts = scale.Doubt is { } doubt ? [doubt] : null,
         };
+    }
+
+    private void RequireNetwork()
+    {
+        if (file.ProblemAsModel is { } problem)
+        {
+            throw new DatasetException(problem);
+        }
     }
 
     private string? LackOfForm() =>
@@ -123,6 +133,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     private static bool IsSame(DescribedLabel known, DescribedLabel own) =>
         known.Column.Equals(own.Column, StringComparison.OrdinalIgnoreCase)
         && known.IsClass == own.IsClass
+        && known.IsChange == own.IsChange
         && (known.Unit ?? own.Unit) == (own.Unit ?? known.Unit);
 
     /// <summary>The classes that a model must know. The labels 10 and 20 make the classes 0 to 20, of which most have no row.</summary>

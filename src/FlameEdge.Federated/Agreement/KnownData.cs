@@ -68,7 +68,9 @@ internal static class KnownData
 
     // The scale is not compared, because the model keeps its own, whatever the current rows would give.
     private static IEnumerable<string> LabelsOf(DataDescription description) =>
-        (description.Measured ?? []).Select(static label => $"the label '{label.Column}'{(label.Unit is null ? "" : $" in {label.Unit}")}");
+        (description.Measured ?? []).Select(static label =>
+            $"the label {LabelMerge.NameOf(label)}{(label.Unit is null ? "" : $" in {label.Unit}")}"
+        );
 
     private static bool Has(DescribedFeature known, DescribedFeature present) =>
         (known.Column, known.Kind, known.Period, known.Offset) == (present.Column, present.Kind, present.Period, present.Offset)

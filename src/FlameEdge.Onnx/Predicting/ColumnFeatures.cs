@@ -50,6 +50,7 @@ internal sealed class ColumnFeatures
             .ToLookup(feature => feature.First.Kind);
         AppendNumbers([.. features["value"], .. features["lag"], .. features[CalendarFeatures.Kind]], Values);
         AppendNumbers([.. features["cycle"]], Cycles);
+        AppendNumbers([.. features[ChangeFeatures.Kind]], Changes);
         foreach (var (feature, place) in features["compass"].Concat(features["category"]))
         {
             _pieces.Add(feature.Kind == "compass" ? Compass(feature) : Category(feature));
@@ -88,6 +89,19 @@ internal sealed class ColumnFeatures
         var period = _writer.Store([.. features.SelectMany(feature => Enumerable.Repeat(feature.Period ?? 1, 2))]);
         var quarter = _writer.Store([.. features.SelectMany(_ => new[] { 0, Math.PI / 2 })]);
         return _writer.Op("Sin", (_writer.Store([2 * Math.PI]) * (Columns(features, 2) - offset) / period) + quarter);
+    }
+
+    // Each change is followed by 1 if it is known. An unknown change gives two zeros.
+    private Value Changes(DescribedFeature[] features)
+    {
+        var newer = features.Select(feature => ChangeFeatures.PlaceOf(ChangeFeatures.NewerInputOf(feature), _columns.Numbers));
+        var changes =
+            Columns(features, 2)
+            - Select(_numbers, _columns.Numbers.Count, [.. newer.SelectMany(place => new[] { place, place })]).ToFloat();
+        var pairs =
+            (changes * _writer.Store([.. features.SelectMany(_ => new[] { 1.0, 0 })]))
+            + _writer.Store([.. features.SelectMany(_ => new[] { 0, 1.0 })]);
+        return _writer.Op("IsNaN", pairs).Choose(_writer.Scalar(0), pairs);
     }
 
     private Value Compass(DescribedFeature feature)

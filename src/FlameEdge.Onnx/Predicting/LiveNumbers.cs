@@ -26,6 +26,11 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
             );
         }
 
+        if (description.HasHistory)
+        {
+            throw new ModelMismatchException($"{name} takes a week of history, which only files supply. Remove 'history' from the job");
+        }
+
         var inputs = predictor.InputNames();
         DescribedFeature[] older = [.. description.Features.Where(static feature => feature.Kind == "lag")];
         _places = description.Window is { IsRaw: true } ? ColumnPlaces.Of(inputs, values) : [.. inputs.Select(PlaceOfInput)];

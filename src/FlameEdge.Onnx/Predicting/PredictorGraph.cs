@@ -166,8 +166,21 @@ internal sealed class PredictorGraph
         var values =
             (outputs * _writer.Store([.. labels.Select(static label => label.Deviation)]))
             + _writer.Store([.. labels.Select(static label => label.Mean)]);
-        _writer.Op("Cast", [values], Attributes.Of("to", (long)DataType.Float));
+        _writer.Op(
+            "Cast",
+            [_description.LearnsChange ? values + PresentValues(labels) : values],
+            Attributes.Of("to", (long)DataType.Float)
+        );
         Name(Values, DataType.Float, "labels");
+    }
+
+    // A missing present value counts as the mean, as it does among the features.
+    private Value PresentValues(NumberLabel[] labels)
+    {
+        var numbers = MeasuredColumns.Of(_description).Numbers;
+        var places = _writer.Integers([.. labels.Select(label => (long)ChangeFeatures.PlaceOf(label.Column, numbers))]);
+        var present = _writer.Op("Gather", [_writer.Existing(Preparation.Numbers), places], Attributes.Of("axis", 1L)).ToFloat();
+        return _writer.Op("IsNaN", present).Choose(_writer.Store([.. labels.Select(static label => label.ForScores().Mean)]), present);
     }
 
     private void AppendProbabilities(LossKind loss)

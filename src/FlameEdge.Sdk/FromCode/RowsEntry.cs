@@ -26,6 +26,8 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
         "time",
         "hold",
         "calendar",
+        "learn",
+        "history",
         "window",
     ];
 

@@ -30,10 +30,12 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     private int _scored;
     private int _gaps;
     private int _unusual;
+    private int _withoutHistory;
     private string? _firstGap;
     private string? _remedy;
 
     private readonly OlderValues _older = new(predictor);
+    private readonly int[] _history = ChangeFeatures.PlacesOf(predictor.Description);
 
     private readonly FileVotes? _votes =
         predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null ? new(file, predictor.Classes, thresholds) : null;
@@ -85,6 +87,16 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
 
     /// <summary>The errors of each measured value; null if the file has no such values.</summary>
     public IReadOnlyList<NumberScore>? Numbers => _errors is null || _scored == 0 ? null : _errors.ToScores();
+
+    /// <summary>Warnings that a simple rule beats a forecast, after all rows are read. Null for other models.</summary>
+    public IReadOnlyList<string>? Doubts => predictor.Ahead is null ? null : [.. NumberSummary.Doubts(Numbers ?? [])];
+
+    /// <summary>A note on the rows whose forecast lacks older values, after all rows are read. Null if there are none.</summary>
+    public string? WithoutHistory =>
+        _withoutHistory == 0
+            ? null
+            : $"note: {_withoutHistory} of {file.Count} rows lack values of the week before them, so their forecast may be less exact. "
+                + "The first week of a file always does.";
 
     /// <summary>Names of the columns that the prediction adds.</summary>
     public IReadOnlyList<string> Added =>
@@ -162,6 +174,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
                     _errors!.Add(Array.ConvertAll(own, static value => (double)value), first + at);
                 }
 
+                _withoutHistory += !float.IsNaN(own[0]) && LacksHistory(rows, at) ? 1 : 0;
                 var isUnusual = predictor.IsUnusual(own[0]);
                 _unusual += isUnusual == true ? 1 : 0;
                 if (isUnusual is { } isMarked && FileOf(first + at) is { } source)
@@ -177,6 +190,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
             }
         }
     }
+
+    private bool LacksHistory(MeasuredRows rows, int row) =>
+        Array.Exists(_history, place => float.IsNaN(rows.Numbers[(row * predictor.Columns.Numbers.Count) + place]));
 
     private bool HasValues(int row)
     {

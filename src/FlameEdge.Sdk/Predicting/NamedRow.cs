@@ -16,6 +16,7 @@ internal sealed class NamedRow
     private readonly TextInput[] _texts;
     private readonly RowClock _clock;
     private readonly int[] _calendar;
+    private readonly int[] _history;
 
     public NamedRow(DataDescription description)
     {
@@ -30,6 +31,7 @@ internal sealed class NamedRow
                 .Range(0, columns.Numbers.Count)
                 .Where(at => description.Features.Any(feature => feature.IsCalendar && feature.Input == columns.Numbers[at])),
         ];
+        _history = ChangeFeatures.PlacesOf(description);
         _columns = [.. columns.Numbers, .. columns.Texts, .. _calendar.Length > 0 ? _clock.Columns : []];
         _keys = new(_columns);
     }
@@ -45,6 +47,11 @@ internal sealed class NamedRow
             var inputs = numbers.Length + texts.Length;
             _keys.Find(row, values);
             var seconds = _calendar.Length > 0 ? ReadTime(values, values[inputs..]) : null;
+            foreach (var at in _history)
+            {
+                values[at] = ReferenceEquals(values[at], RowKeys.Absent) ? null : values[at];
+            }
+
             if (AbsentIn(values[..inputs]) is >= 0 and var absent)
             {
                 throw new ArgumentException($"The row has no '{_columns[absent]}'. Give null where the value is not known", nameof(row));

@@ -17,7 +17,9 @@ internal sealed class OlderValues(Predictor predictor)
         .. predictor
             .Columns.Numbers.Index()
             .IntersectBy(
-                predictor.Description.Features.Where(static feature => feature.NeedsTime).Select(static feature => feature.Input),
+                predictor
+                    .Description.Features.Where(static feature => feature is { NeedsTime: true, IsHistory: false })
+                    .Select(static feature => feature.Input),
                 static input => input.Item,
                 StringComparer.Ordinal
             )

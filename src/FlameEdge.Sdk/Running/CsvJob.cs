@@ -48,6 +48,15 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <inheritdoc cref="SourceSpec.Calendar"/>
     public IReadOnlyList<string> Calendar { get; init; } = [];
 
+    /// <inheritdoc cref="SourceSpec.LearnsChange"/>
+    public bool LearnsChange { get; init; }
+
+    /// <inheritdoc cref="SourceSpec.HasHistory"/>
+    public bool HasHistory { get; init; }
+
+    /// <summary>True to learn from no other column than the label.</summary>
+    public bool HasOnlyLabel { get; init; }
+
     /// <summary>Names of the classes; empty to take them from the files.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
@@ -201,15 +210,22 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("devices", Devices(files)),
             ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
             ("format", Text(Format)),
-            ("features", IsTexture ? Text(SourceSpec.Texture) : null),
+            (
+                "features",
+                IsTexture ? Text(SourceSpec.Texture)
+                : HasOnlyLabel ? List([Text(Label)])
+                : null
+            ),
             ("bits", Number(Bits)),
             ("merge", IsMerged ? Text("true") : null),
             ("label", Format is not null && Label.Length == 0 ? null : Text(Label)),
             ("ahead", Ahead is { } ahead ? Text(Durations.Text(ahead)) : null),
             ("calendar", List(Calendar.Select(Text))),
+            ("learn", LearnsChange ? Text(ChangeReader.Change) : null),
+            ("history", HasHistory ? Text(ChangeReader.Week) : null),
             ("classes", List(Classes.Select(Text))),
             ("require", RequiresLabel ? List([Text(Label)]) : null),
-            ("ignore", List(Ignore.Select(Text))),
+            ("ignore", HasOnlyLabel ? null : List(Ignore.Select(Text))),
             (
                 "window",
                 WindowSamples is null

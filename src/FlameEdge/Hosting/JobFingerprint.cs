@@ -107,6 +107,11 @@ public static class JobFingerprint
                 {
                     add($"{id}|calendar={string.Join(',', source.Calendar)}");
                 }
+
+                if (source is { LearnsChange: true })
+                {
+                    add($"{id}|change|history={source.HasHistory}");
+                }
             }
         }
     }

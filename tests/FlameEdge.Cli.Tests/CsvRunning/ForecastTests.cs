@@ -22,7 +22,7 @@ public sealed class ForecastTests : IDisposable
     [Fact]
     public async Task A_forecast_knows_the_weekend_and_what_has_no_clock_refuses_it()
     {
-        await _files.LearnAsync(Meter(), "--label", "kw", "--ahead", "24h");
+        await _files.LearnAsync(Meter(), "--label", "kw", "--ahead", "24h", "--set", "model.trees=20");
         using var model = FlameEdgeModel.Open(Learned);
         var content = await File.ReadAllBytesAsync(Learned, TestContext.Current.CancellationToken);
         var export = await Outcome.OfAsync("model", "export", Learned, "--output", _files["model.h"]);

@@ -20,6 +20,9 @@ public sealed record DataDescription
     /// <summary>The format version of pictures that releases up to 47035ed8 would misread. They refuse it.</summary>
     internal const int PicturesVersion = 3;
 
+    /// <summary>The format version of forecasts that learn the change. Releases up to 0.4.0 would take it for the value.</summary>
+    internal const int ChangeVersion = 4;
+
     /// <summary>The name of an autoencoder's score.</summary>
     internal static readonly NumberLabel Reconstruction = new("reconstruction", null, 0, 1);
 
@@ -139,6 +142,12 @@ public sealed record DataDescription
 
     /// <summary>True if the network has the steps of a predictor in front, and so takes rows as they are measured.</summary>
     internal bool IsScaledInModel => KeepsScale && Standardize == "none";
+
+    /// <summary>True if the model's outputs are changes, to which a predictor adds the present values.</summary>
+    internal bool LearnsChange => Measured?.Any(static label => label.IsChange) == true;
+
+    /// <summary>True if the model also takes the inputs of <see cref="ChangeFeatures"/>.</summary>
+    internal bool HasHistory => Features.Any(static feature => feature.IsHistory);
 
     /// <summary>The number of model outputs: one per class, one per measured value, or one per input.</summary>
     [JsonIgnore]

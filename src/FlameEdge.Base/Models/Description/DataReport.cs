@@ -155,6 +155,7 @@ public sealed record DataReport
             || Measured?.Count > LabelSpec.FewCount;
         var report =
             IsTexture || Bits is not null ? this with { Version = DataDescription.PicturesVersion }
+            : Measured is [{ IsChange: true }, ..] ? this with { Version = DataDescription.ChangeVersion }
             : isNewer ? this with { Version = DataDescription.SamplesVersion }
             : this;
         return kind != PredictionKind.Input

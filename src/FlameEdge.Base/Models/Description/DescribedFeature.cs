@@ -13,13 +13,15 @@ public sealed record DescribedFeature
     /// How the column becomes features. <c>value</c>, <c>cycle</c> and <c>compass</c> work as in a job. <c>category</c> gives 0 or 1 for
     /// each of <see cref="Values"/>. <c>lag</c> gives the column's value <see cref="Offset"/> seconds earlier. <c>calendar</c> is made
     /// from the row's time: <c>calendar hour</c> is 13.5 at 13:30, and <c>calendar weekday</c> is 0 on Monday.
+    /// <c>history</c> gives the value <see cref="Offset"/> seconds earlier less the value <see cref="Period"/> seconds after that, and 1
+    /// if both are known; otherwise two zeros.
     /// </summary>
     public string Kind { get; init; } = "value";
 
-    /// <summary>The period of a cycle; null for other kinds.</summary>
+    /// <summary>The period of a cycle, or the span of a <c>history</c> in seconds; null for other kinds.</summary>
     public double? Period { get; init; }
 
-    /// <summary>The value at which a cycle starts, or the age of a <c>lag</c> in seconds; null for other kinds.</summary>
+    /// <summary>The value at which a cycle starts, or the age of a <c>lag</c> or <c>history</c> in seconds; null for other kinds.</summary>
     public double? Offset { get; init; }
 
     /// <summary>The texts of a category, in the order of the features; null for other kinds.</summary>
@@ -47,8 +49,14 @@ public sealed record DescribedFeature
     /// <summary>True for one of <see cref="CalendarFeatures"/>.</summary>
     internal bool IsCalendar => Kind == CalendarFeatures.Kind;
 
+    /// <summary>True for one of <see cref="ChangeFeatures"/>. A row may lack its input.</summary>
+    internal bool IsHistory => Kind == ChangeFeatures.Kind;
+
+    /// <summary>True if the input is an earlier value of the column.</summary>
+    internal bool IsOlder => Kind == "lag" || IsHistory;
+
     /// <summary>True if the feature is no column of a file, but is found by the time of a row.</summary>
-    internal bool NeedsTime => Kind == "lag" || IsCalendar;
+    internal bool NeedsTime => IsOlder || IsCalendar;
 
     /// <summary>
     /// The count and exact sums of each feature, after scaling. Set only in a report, if <c>pooled</c> covers files that no single worker
@@ -60,7 +68,7 @@ public sealed record DescribedFeature
     /// The name of the input that a row must supply: the column, or for an older value a name such as <c>power 1h before</c>.
     /// </summary>
     [JsonIgnore]
-    public string Input => Kind == "lag" ? $"{Column} {Durations.Text(TimeSpan.FromSeconds(Offset ?? 0))} before" : Column;
+    public string Input => IsOlder ? $"{Column} {Durations.Text(TimeSpan.FromSeconds(Offset ?? 0))} before" : Column;
 
     /// <summary>Number of features.</summary>
     [JsonIgnore]

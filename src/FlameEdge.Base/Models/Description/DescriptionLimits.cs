@@ -16,7 +16,7 @@ internal static class DescriptionLimits
 
     private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
-    private static readonly string[] s_kinds = ["value", "cycle", "compass", "category", "lag", CalendarFeatures.Kind];
+    private static readonly string[] s_kinds = ["value", "cycle", "compass", "category", "lag", CalendarFeatures.Kind, ChangeFeatures.Kind];
 
     public static void Check(DataDescription description)
     {
@@ -43,6 +43,7 @@ internal static class DescriptionLimits
         Series(description.Hold, description.Series, description.Chosen);
         Window(description.Window, description.Features, description.Shape);
         Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.ScaleCount, "the image");
+        Require(ChangeFeatures.AreComplete(description), "it lacks a value that a change starts from");
     }
 
     public static void Check(DataReport report)
@@ -87,7 +88,7 @@ internal static class DescriptionLimits
     private static void Form(int version, string? format, IReadOnlyList<int>? shape)
     {
         Require(
-            version is DataDescription.CurrentVersion or DataDescription.SamplesVersion or DataDescription.PicturesVersion,
+            version is >= DataDescription.CurrentVersion and <= DataDescription.ChangeVersion,
             $"version {version} is not known; update this program"
         );
         Require(format is null || SampleFormats.All.Contains(format), "its format is not known; update this program");
@@ -157,7 +158,8 @@ internal static class DescriptionLimits
             !feature.IsCalendar || feature.Column is CalendarFeatures.Hour or CalendarFeatures.Weekday,
             "a part of its calendar is not known; update this program"
         );
-        Require(feature.Kind != "lag" || feature.Offset is > 0 and <= LongestAhead, "an older value lacks its age");
+        Require(!feature.IsOlder || feature.Offset is > 0 and <= LongestAhead, "an older value lacks its age");
+        Require(!feature.IsHistory || (feature.Period > 0 && feature.Period <= feature.Offset), "a change lacks its span");
         Require(
             feature.Kind != "cycle" || (feature.Period is > 0 and < double.PositiveInfinity && double.IsFinite(feature.Offset ?? 0)),
             "a cycle lacks its period"

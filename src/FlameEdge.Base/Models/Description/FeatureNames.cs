@@ -16,6 +16,7 @@ internal static class FeatureNames
         feature.Kind switch
         {
             "value" or "lag" or CalendarFeatures.Kind => [feature.Input],
+            ChangeFeatures.Kind => ChangeFeatures.NamesOf(feature),
             "category" => (feature.Values ?? []).Select(value => $"{feature.Column} = {value}"),
             _ => [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"],
         };

@@ -42,8 +42,11 @@ internal static class LabelMerge
             ? string.Empty
             : string.Join(
                 ", ",
-                labels.Select(static label => $"'{label.Column}'{(label.Unit is null ? string.Empty : $" in {label.Unit}")}")
+                labels.Select(static label => $"{NameOf(label)}{(label.Unit is null ? string.Empty : $" in {label.Unit}")}")
             ) + (report.Ahead is { } seconds ? $", {Durations.Text(TimeSpan.FromSeconds(seconds))} ahead" : string.Empty);
+
+    /// <summary>The label's column in quotes, and how it is learned.</summary>
+    public static string NameOf(DescribedLabel label) => $"'{label.Column}'{(label.IsChange ? " with learn: change" : string.Empty)}";
 
     /// <summary>The report without the sums of its labels, which some jobs keep secret.</summary>
     public static DataReport WithoutSums(DataReport report) =>
@@ -58,7 +61,7 @@ internal static class LabelMerge
     {
         if (Array.Find(all, static one => one.Mean is not null) is { } given)
         {
-            return label with { Mean = given.Mean, Deviation = given.Deviation, Moments = null };
+            return label.With(given.Mean, given.Deviation);
         }
 
         return
@@ -70,11 +73,6 @@ internal static class LabelMerge
             {
                 Moments = null,
             }
-            : label with
-            {
-                Mean = moments.Mean,
-                Deviation = moments.Deviation,
-                Moments = null,
-            };
+            : label.With(moments.Mean, moments.Deviation);
     }
 }

@@ -10,6 +10,9 @@ public sealed record NumberLabel(string Column, string? Unit, double Mean, doubl
     /// <summary>True in a job with <c>predict: classes</c>. The value is then 0 or 1, and the model gives its probability.</summary>
     public bool IsClass { get; init; }
 
+    /// <summary>True if the model's output gives the value less the present one.</summary>
+    internal bool IsChange { get; init; }
+
     /// <inheritdoc cref="Description.DescribedLabel.RowMean"/>
     internal double? RowMean { get; init; }
 

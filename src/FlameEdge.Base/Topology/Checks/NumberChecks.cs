@@ -86,6 +86,9 @@ internal static class NumberChecks
                 PredictsNumbers: true,
                 Source: { Format: "idx" or "vibration" or SampleFormats.Pictures or SampleFormats.Sound } or { Own: not null }
             } => $"files of format {dataset.Source.Format} have classes only; use csv",
+            { Source.LearnsChange: true } when job.Training.Predicts != PredictionKind.Number => "only a number has a change; remove learn",
+            { Source.LearnsChange: true } when job.Model is { Kind: "torch" } or { HasOwnLoop: true } =>
+                $"a model of kind {job.Model.Kind} has no predictor that adds the present value; remove learn and history",
             { Part.Kind: var kind } when s_byClass.Contains(kind) => $"partition '{kind}' cuts by classes; use blocks or iid",
             { Source: { Ahead: null } source }
                 when source.Features.FirstOrDefault(feature =>

@@ -40,7 +40,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
         var label = new LabelReader(fields, predictsNumbers, scalar => Columns(scalar, "label")).Read();
         var classes = Classes();
         FeatureSpec[] features = [.. Features()];
-        return new()
+        var source = new SourceSpec
         {
             Format = format,
             Own = own,
@@ -71,6 +71,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
                 ? new Dictionary<string, double>(StringComparer.Ordinal)
                 : new(NumbersOf(generator, "generator"), StringComparer.Ordinal),
         };
+        return ChangeReader.AddTo(source, fields);
     }
 
     /// <summary>The source of one device.</summary>

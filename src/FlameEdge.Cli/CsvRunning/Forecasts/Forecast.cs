@@ -10,7 +10,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Forecasts;
 
-/// <summary>Gives the job of <c>--ahead</c> the hour and the weekday, if its files have dates.</summary>
+/// <summary>Chooses what the job of <c>--ahead</c> learns, and from which inputs, if its files have dates.</summary>
 internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindCatalog kinds)
 {
     private const string Set = $"--set datasets.{CsvJob.Dataset}";
@@ -18,25 +18,30 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
     // In less time, some weekdays occur only once.
     private const int FewestDays = 14;
 
-    /// <summary>The time of <c>--ahead</c>, or else that of a model which has learned with a calendar; null for neither.</summary>
+    /// <summary>The time of <c>--ahead</c>, or else that of a model with a calendar or a change; null for neither.</summary>
     public TimeSpan? Ahead =>
         request.Ahead
-        ?? (Known is { Ahead: { } seconds } known && CalendarFeatures.TextOf(known) is not null ? TimeSpan.FromSeconds(seconds) : null);
+        ?? (
+            Known is { Ahead: { } seconds } known && (CalendarFeatures.TextOf(known) is not null || known.LearnsChange)
+                ? TimeSpan.FromSeconds(seconds)
+                : null
+        );
 
     private DataDescription? Known => request.Model?.Described?.Description;
 
-    /// <summary>The job with its time ahead and its calendar.</summary>
+    /// <summary>The job with its time ahead and its inputs.</summary>
     /// <param name="decisions">Gets the lines that explain the choice.</param>
     /// <exception cref="DatasetException">The times that <c>--ahead</c> needs cannot be read.</exception>
     public CsvJob Fit(CsvJob job, List<string> decisions, CancellationToken cancellationToken)
     {
-        job = job with { Ahead = Ahead };
-        if (
-            GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry
-            || entry["ahead"] is null
-            || entry["calendar"] is not null
-            || settings.TryRead(job, kinds)?.Datasets.Values.FirstOrDefault()?.Source is not { Ahead: { } ahead } source
-        )
+        job = request.Model?.Described?.ProblemAsModel is { } problem ? throw new DatasetException(problem) : job with { Ahead = Ahead };
+        if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry || entry["ahead"] is null)
+        {
+            return job;
+        }
+
+        job = job with { LearnsChange = entry["history"] is SpecScalar { Text: ChangeReader.Week } };
+        if (settings.TryRead(job, kinds)?.Datasets.Values.FirstOrDefault()?.Source is not { Ahead: { } ahead } source)
         {
             return job;
         }
@@ -44,14 +49,25 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
         // A learned network keeps its inputs.
         if (Known is { } known)
         {
-            return job with { Calendar = CalendarFeatures.PartsOf(known) };
+            return job with
+            {
+                Calendar = CalendarFeatures.PartsOf(known),
+                LearnsChange = known.LearnsChange,
+                HasHistory = known.HasHistory,
+            };
+        }
+
+        // Monitors and C headers need the model that 'calendar=none' gives.
+        if (source.NamesCalendar && (source.Calendar.Count == 0 || Ahead is null))
+        {
+            return job;
         }
 
         var days = job.Paths.Select(path => ReadingBudget.Within(null, () => DaysOf(path, source), cancellationToken)).ToList();
         if (days.IndexOf(null) is >= 0 and var undated)
         {
             var line = $"The times of {Path.GetFileName(job.Paths[undated])} have no dates, so the model gets no hour and weekday.";
-            decisions.AddRange(Ahead is null ? [] : [line]);
+            decisions.AddRange(Ahead is null || source.NamesCalendar ? [] : [line]);
             return job;
         }
 
@@ -61,8 +77,27 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
             return job;
         }
 
+        if (!source.NamesCalendar)
+        {
+            job = WithCalendar(job, days.SelectMany(static own => own ?? []).Distinct().Count(), decisions);
+        }
+
+        // A user's network may have learned the value itself, and a module has no predictor that adds the present value.
+        var keepsValue = request.IsBeforeChange || request.Model is not null || job.Model.Kind is "onnx" or "torch" or ModelSpec.OwnKind;
+        if (keepsValue || source.Lags.Count == 0 || (entry["learn"] is not null && !source.LearnsChange))
+        {
+            return job;
+        }
+
+        decisions.Add("It learns the change from the present value, so that it can follow a new level.");
+        var longest = days.Max(static own => own?.Count ?? 0);
+        return new InputChoice(settings, kinds, decisions).Fit(job with { LearnsChange = true }, longest, cancellationToken);
+    }
+
+    private static CsvJob WithCalendar(CsvJob job, int days, List<string> decisions)
+    {
         var use =
-            days.SelectMany(static own => own ?? []).Distinct().Count() < FewestDays
+            days < FewestDays
                 ? $"The files have fewer than {FewestDays} days, so these may mislead it. To learn without them"
                 : "For a monitor or a C header";
         decisions.Add($"The model also gets the hour and the weekday of each row. {use}, add {Set}.calendar=none");

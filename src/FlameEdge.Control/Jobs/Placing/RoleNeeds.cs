@@ -96,6 +96,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return CalendarFeatures.Support;
         }
 
+        if (job.Datasets.Values.Any(static dataset => dataset.Source is { NamesChange: true }))
+        {
+            yield return ChangeFeatures.Support;
+        }
+
         if (PatchJobs.Has(job, Role))
         {
             yield return PatchJobs.Support;

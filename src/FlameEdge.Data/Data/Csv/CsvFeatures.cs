@@ -41,6 +41,9 @@ internal sealed record CsvFeatures(
                         found.Features.Where(static feature => feature.Kind == "value").Select(static feature => feature.Input),
                         static feature => feature.Input
                     ),
+                .. source is { HasHistory: true, Ahead: { } ahead }
+                    ? source.Numbers.SelectMany(label => ChangeFeatures.Of(label.Column, ahead))
+                    : [],
             ],
         };
         string[] numbers =

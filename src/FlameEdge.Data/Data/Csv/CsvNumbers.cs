@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
@@ -16,6 +17,7 @@ internal sealed class CsvNumbers
     // For each table and row, the rows that hold its label and its lagged values. Null means the row itself.
     private readonly int[]?[] _labelled;
     private readonly int[]?[][] _older;
+    private readonly int[]?[] _lastWeek;
 
     private CsvNumbers(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times)
     {
@@ -29,6 +31,7 @@ internal sealed class CsvNumbers
             .. tables.Select((table, at) => source.Ahead is { } ahead ? times[at].Shifted(ahead, Fitting(table, at, selected)) : null),
         ];
         _older = [.. tables.Select((_, at) => source.Lags.Select(lag => lag == TimeSpan.Zero ? null : times[at].Shifted(-lag)).ToArray())];
+        _lastWeek = [.. tables.Select((_, at) => LastWeek.RowsOf(times.ElementAtOrDefault(at), source.Ahead))];
         var kept = new List<int>(selected.Count);
         var lost = new int[tables.Length];
         for (var i = 0; i < selected.Count; i++)
@@ -74,6 +77,7 @@ internal sealed class CsvNumbers
         var width = _source.Numbers.Count;
         var values = new double[checked(Rows.Count * width)];
         var last = new double[_source.Ahead is null && _source.Lags.Count == 0 ? 0 : values.Length];
+        var lastWeek = new double[_lastWeek[0] is null ? 0 : values.Length];
         for (var i = 0; i < Rows.Count; i++)
         {
             var (table, row) = Rows[i];
@@ -86,10 +90,15 @@ internal sealed class CsvNumbers
                 {
                     last[(i * width) + label] = _values[table][label][known];
                 }
+
+                if (_lastWeek[table]?[row] is { } before)
+                {
+                    lastWeek[(i * width) + label] = before < 0 ? double.NaN : _values[table][label][before];
+                }
             }
         }
 
-        return new(values, []) { Last = last };
+        return new(values, []) { Last = last, LastWeek = lastWeek };
     }
 
     /// <summary>The row of the same file whose values are the labels of a row.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
@@ -20,6 +21,7 @@ internal sealed class CsvRows : RowTable
     private readonly IReadOnlyList<DescribedFeature> _features;
     private readonly FeatureColumn[][] _columns;
     private readonly double _scale;
+    private readonly HashSet<int>[]? _hidden;
 
     private CsvRows(
         SourceSpec source,
@@ -30,7 +32,8 @@ internal sealed class CsvRows : RowTable
         CsvNumbers? numbers,
         TimeLine[] times,
         IReadOnlyList<DescribedFeature> features,
-        double scale
+        double scale,
+        HashSet<int>[]? hidden
     )
     {
         _source = source;
@@ -42,10 +45,12 @@ internal sealed class CsvRows : RowTable
         _times = times;
         _features = features;
         _scale = scale;
+        _hidden = hidden;
         _columns =
         [
             .. tables.Select(
-                (table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray()
+                (table, at) =>
+                    features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at), hidden?[at])).ToArray()
             ),
         ];
     }
@@ -206,7 +211,27 @@ internal sealed class CsvRows : RowTable
                 Name,
                 $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets"
             )
-            : Make(
+        : description.LearnsChange != _source.LearnsChange
+            ? throw SourceFile.Fault(Name, "the job's datasets differ in 'learn'; write the same for all")
+        : Make(
+            _source,
+            _tables,
+            _rows,
+            _labels,
+            _found,
+            _numbers,
+            _times,
+            description.Features,
+            description.Scale,
+            Name,
+            (Described(description), Measured),
+            _hidden
+        );
+
+    /// <inheritdoc/>
+    public override RowTable ForLearning(int[] learned) =>
+        _source.HasHistory
+            ? Make(
                 _source,
                 _tables,
                 _rows,
@@ -214,11 +239,13 @@ internal sealed class CsvRows : RowTable
                 _found,
                 _numbers,
                 _times,
-                description.Features,
-                description.Scale,
+                _features,
+                _scale,
                 Name,
-                (Described(description), Measured)
-            );
+                (Labels, Measured),
+                HiddenHistory.Of(_tables.Length, _rows, learned)
+            )
+            : this;
 
     private DataReport Described(int[] rows) =>
         base.Report(rows) with
@@ -244,6 +271,7 @@ internal sealed class CsvRows : RowTable
                                 Mean = label.Mean,
                                 Deviation = label.Deviation,
                                 IsClass = _source.Predicts == PredictionKind.Classes,
+                                IsChange = _source.LearnsChange,
                                 Moments = label.Mean is null ? LabelMoments(rows, at) : null,
                             }
                     ),
@@ -347,9 +375,10 @@ internal sealed class CsvRows : RowTable
         IReadOnlyList<DescribedFeature> features,
         double scale,
         string name,
-        (int[] Classes, MeasuredLabels? Measured) read
+        (int[] Classes, MeasuredLabels? Measured) read,
+        HashSet<int>[]? hidden = null
     ) =>
-        new(source, tables, rows, labels, found, numbers, times, features, scale)
+        new(source, tables, rows, labels, found, numbers, times, features, scale, hidden)
         {
             Name = name,
             SampleShape = [features.Sum(feature => feature.Width)],

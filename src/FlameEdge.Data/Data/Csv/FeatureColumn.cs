@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -17,13 +18,15 @@ internal abstract class FeatureColumn(int width)
     public static string[] Names(FeatureSpec feature) => Names(feature.Column, feature.Kind, []);
 
     /// <summary>The names of a column's features for messages.</summary>
-    public static string[] Names(DescribedFeature feature) => Names(feature.Input, feature.Kind, feature.Values ?? []);
+    public static string[] Names(DescribedFeature feature) =>
+        feature.IsHistory ? ChangeFeatures.NamesOf(feature) : Names(feature.Input, feature.Kind, feature.Values ?? []);
 
     /// <summary>Creates the reader for a feature of a table. If the table lacks the column, all values are missing.</summary>
     /// <param name="feature">The column and the kind of feature.</param>
     /// <param name="times">The file's time line; null if no lagged values are needed.</param>
+    /// <param name="hidden">The rows that count as if they had no history; null for none.</param>
     /// <exception cref="Diagnostics.DatasetException">The column does not fit the kind of feature.</exception>
-    public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) =>
+    public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times, IReadOnlySet<int>? hidden = null) =>
         feature.Kind switch
         {
             "value" => new ValueColumn(NumbersOf(feature, table)),
@@ -37,6 +40,13 @@ internal abstract class FeatureColumn(int width)
                         $"the job learns from older values of '{feature.Column:shown}'; give this dataset the same 'lags' as the others"
                     )
                 ).Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
+            ),
+            ChangeFeatures.Kind => new HistoryColumn(
+                feature,
+                NumbersOf(feature, table),
+                times
+                    ?? throw SourceFile.Fault(table.Path, "the job learns from 'history'; give this dataset the same 'ahead' and 'learn'"),
+                hidden
             ),
             CalendarFeatures.Kind => new CalendarColumn(
                 feature.Input,

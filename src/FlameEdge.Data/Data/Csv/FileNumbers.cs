@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -32,6 +33,8 @@ internal static class FileNumbers
         var later = ahead is { } offset ? times!.Shifted(offset) : null; // The check above ensures that the file has a time line.
         var values = new double[table.Count * labels.Length];
         var last = new double[later is null ? 0 : table.Count * labels.Length];
+        var before = LastWeek.RowsOf(times, ahead);
+        var lastWeek = new double[before is null ? 0 : values.Length];
         for (var at = 0; at < values.Length; at++)
         {
             var row = at / labels.Length;
@@ -45,8 +48,18 @@ internal static class FileNumbers
             {
                 last[at] = column[row];
             }
+
+            if (before is not null)
+            {
+                lastWeek[at] = before[row] < 0 ? double.NaN : column[before[row]];
+            }
         }
 
-        return new(values, []) { Labels = labels, Last = last };
+        return new(values, [])
+        {
+            Labels = labels,
+            Last = last,
+            LastWeek = lastWeek,
+        };
     }
 }

@@ -41,7 +41,7 @@ public sealed class MeasuredFile : IMeasuredRows
         _others = new(description, table);
         var times = TimesOf(table, description, _others, _timeNotes);
         _older = description
-            .Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input))
+            .Features.Where(feature => feature.IsOlder && !table.Has(feature.Input))
             .ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
         _calendar = description
             .Features.Where(feature => feature.IsCalendar && (times is not null || !table.Has(feature.Input)))
@@ -133,7 +133,7 @@ public sealed class MeasuredFile : IMeasuredRows
         description = window?.SamplesOf(description) ?? description;
         var columns = MeasuredColumns.Of(description);
         var asked = description
-            .Features.Where(static feature => !feature.IsCalendar)
+            .Features.Where(static feature => !feature.IsCalendar && !feature.IsHistory)
             .Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
         RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
         List<string> numbers =
@@ -253,7 +253,8 @@ public sealed class MeasuredFile : IMeasuredRows
             notes.AddRange(times.Notes.Select(static note => note.Whole));
             return times;
         }
-        catch (DatasetException error) when (description.Features.All(feature => !feature.NeedsTime || table.Has(feature.Input)))
+        catch (DatasetException error)
+            when (description.Features.All(feature => !feature.NeedsTime || feature.IsHistory || table.Has(feature.Input)))
         {
             // The model needs no other rows. Only the score does.
             notes.AddRange(description.Ahead is null ? [] : [$"{error.Message}. The predictions are not scored."]);
@@ -308,7 +309,9 @@ public sealed class MeasuredFile : IMeasuredRows
     }
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>
-        times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0)) ?? throw Lack(feature);
+        feature.IsHistory
+            ? times?.Before(TimeSpan.FromSeconds(feature.Offset ?? 0)) ?? [.. Enumerable.Repeat(-1, _table.Count)]
+            : times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0)) ?? throw Lack(feature);
 
     private DatasetException Lack(DescribedFeature feature) =>
         SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");

@@ -43,6 +43,11 @@ internal static class SourceKey
             Add(key, [.. source.Calendar]);
         }
 
+        if (source.LearnsChange)
+        {
+            Add(key, "change", source.HasHistory);
+        }
+
         if (source.Ignore.Count > 0 || source.Window is not null)
         {
             Add(key, Csv.CsvColumns.Joined(source.Ignore), source.Window?.Key);

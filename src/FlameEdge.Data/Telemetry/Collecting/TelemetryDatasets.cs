@@ -148,6 +148,11 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             );
         }
 
+        if (description.LearnsChange)
+        {
+            throw new DatasetException($"telemetry '{settings.Name}': only files can learn a change; learn without 'learn' and 'history'");
+        }
+
         if (settings.IsRaw != (description.Window?.IsRaw == true))
         {
             throw new DatasetException(

@@ -112,6 +112,7 @@ public sealed partial class FleetAgent : IDisposable
                 PictureJobs.AutoencoderSupport,
                 DescribedFile.Support,
                 CalendarFeatures.Support,
+                ChangeFeatures.Support,
                 ModuleFile.Support,
                 LastLayers.Support,
                 .. SliceSupport,

@@ -95,6 +95,9 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
         return found;
     }
 
+    /// <summary>Finds each row's partner of this age; -1 if there is none, also if the rows are too far apart.</summary>
+    public int[] Before(TimeSpan age) => CanShift(age) ? Shifted(-age) : [.. Enumerable.Repeat(-1, Times.Length)];
+
     /// <summary>The time line of a table that has these rows in this order, without repeated rows.</summary>
     public TimeLine Reordered(int[] rows)
     {

@@ -1,0 +1,81 @@
+using System.Globalization;
+using FlameEdge.Cli.Output;
+using FlameEdge.Diagnostics;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning.Forecasts;
+
+/// <summary>Decides by trials whether a forecast gets the other columns, and a week of history. It keeps what the user has set.</summary>
+/// <param name="decisions">Gets the lines that explain the choice.</param>
+internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, List<string> decisions)
+{
+    // The first week of a file has no history, and the last fifth is held back.
+    private const int DaysForHistory = 28;
+
+    // A model with a history may be so much worse for rows that lack it.
+    private const double MostLoss = 0.05;
+
+    /// <summary>The job with the chosen inputs.</summary>
+    /// <param name="job">A job that learns the change.</param>
+    /// <param name="days">The days of the longest file.</param>
+    public CsvJob Fit(CsvJob job, int days, CancellationToken cancellationToken)
+    {
+        if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry)
+        {
+            return job;
+        }
+
+        var triesHistory = days >= DaysForHistory && entry["history"] is null && IsValid(job with { HasHistory = true });
+        var triesColumns = entry["features"] is null && IsValid(job with { HasOnlyLabel = true });
+        var widest = job with { HasHistory = triesHistory };
+        if (!(triesHistory || triesColumns) || InputTrial.Of(settings.TryRead(widest, kinds), cancellationToken) is not { } trial)
+        {
+            return job;
+        }
+
+        var error = trial.Run(hasOthers: true, hasHistory: !triesHistory, cancellationToken).Error;
+
+        // Other columns can show trees which season a row is from, and a new season then gets wrong answers.
+        if (
+            triesColumns
+            && trial.HasOtherColumns
+            && trial.Run(hasOthers: false, hasHistory: !triesHistory, cancellationToken).Error is var alone
+            && alone < error
+        )
+        {
+            decisions.Add($"The other columns are left out: {Compared(error, alone)}. To learn from them, add {Option("features=[]")}");
+            job = job with { HasOnlyLabel = true };
+            error = alone;
+        }
+
+        return triesHistory ? WithHistory(job, error, trial.Run(!job.HasOnlyLabel, hasHistory: true, cancellationToken)) : job;
+    }
+
+    private static string Compared(double with, double without) =>
+        $"on the held-back rows, a trial had an error of {Text(with)} with them and {Text(without)} without";
+
+    private static string Text(double error) => error.ToString("G4", CultureInfo.InvariantCulture);
+
+    private static string Option(string setting) => $"--set {ShellWord.Of($"datasets.{CsvJob.Dataset}.{setting}")}";
+
+    private CsvJob WithHistory(CsvJob job, double plain, (double Error, double WithoutHistory) tried)
+    {
+        var gains = tried.Error < plain;
+        if (gains && tried.WithoutHistory <= (1 + MostLoss) * plain)
+        {
+            decisions.Add($"It gets the values of yesterday and last week where a row has them: {Compared(tried.Error, plain)}.");
+            return job with { HasHistory = true };
+        }
+
+        var loss = gains ? $", but {Text(tried.WithoutHistory)} for rows that lack them" : string.Empty;
+        decisions.Add(
+            $"The values of yesterday and last week are left out: {Compared(tried.Error, plain)}{loss}. "
+                + $"To learn from them, add {Option($"history={ChangeReader.Week}")}"
+        );
+        return job;
+    }
+
+    private bool IsValid(CsvJob job) => settings.TryRead(job, kinds) is not null;
+}
