@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data;

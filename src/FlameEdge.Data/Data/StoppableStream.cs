@@ -1,3 +1,5 @@
+using FlameEdge.Files;
+
 namespace FlameEdge.Data;
 
 /// <summary>Reads a stream, which stays open, until the reading is stopped.</summary>

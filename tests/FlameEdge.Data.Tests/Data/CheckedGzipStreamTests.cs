@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using FlameEdge.Data;
+using FlameEdge.Files;
 
 namespace FlameEdge.Tests.Data;
 

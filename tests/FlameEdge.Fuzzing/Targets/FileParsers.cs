@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Fuzzing.Running;
 using FlameEdge.Models.Description;

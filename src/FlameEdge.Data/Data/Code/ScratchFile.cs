@@ -1,3 +1,4 @@
+using FlameEdge.Files;
 using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Data.Code;

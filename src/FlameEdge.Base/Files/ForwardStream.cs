@@ -1,4 +1,4 @@
-namespace FlameEdge.Data;
+namespace FlameEdge.Files;
 
 /// <summary>A stream that can only be read, from its front to its end.</summary>
 internal abstract class ForwardStream : Stream

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace FlameEdge.Data;
+namespace FlameEdge.Files;
 
 /// <summary>
 /// Unpacks a gzip file and detects truncation. The file may have several members, as after <c>cat a.gz b.gz</c> or log rotation.

@@ -1,4 +1,4 @@
-namespace FlameEdge.Data;
+namespace FlameEdge.Files;
 
 /// <summary>Reads a stream and then the given extra bytes. The stream stays open.</summary>
 internal sealed class FollowedStream(Stream first, byte[] last) : ForwardStream
