@@ -26,9 +26,8 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     /// <param name="hasNewOutputs">True if the job replaces the model's last layer.</param>
     public DataDescription Describe(bool hasNewOutputs)
     {
-        RequireNetwork();
         var scale = new FileScale(file, present);
-        if ((LackOfInputs() ?? LackOfOutputs()) is { } lack)
+        if ((LackOfInputs() ?? LackOfOutputs() ?? LackOfChange()) is { } lack)
         {
             // A predictor scales its rows in any case, so the run must not do that too.
             var (own, unused) = scale.IsInModel
@@ -45,7 +44,6 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     /// <exception cref="DatasetException">The file does not fit the data.</exception>
     public DataDescription DescribeScored()
     {
-        RequireNetwork();
         var isLocal = file.IsPredictor && present.Standardize == "local" && Known.Standardize != "local";
         if ((LackOfForm() ?? LackOfOutputs() ?? (isLocal ? "rows with standardize: local" : null)) is { } lack)
         {
@@ -67,14 +65,6 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
             Measured = file.IsPredictor ? Known.Measured : scored.Measured,
             Doubts = scale.Doubt is { } doubt ? [doubt] : null,
         };
-    }
-
-    private void RequireNetwork()
-    {
-        if (file.ProblemAsModel is { } problem)
-        {
-            throw new DatasetException(problem);
-        }
     }
 
     private string? LackOfForm() =>
@@ -121,7 +111,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         if ((Known.Measured, present.Measured) is ({ } known, { } own))
         {
             var areSame = known.Count == own.Count && known.Zip(own, IsSame).All(static isSame => isSame) && Known.Ahead == present.Ahead;
-            return areSame ? null : $"the label {LabelMerge.Text(reports.First(static report => report.Measured is not null))}";
+            return areSame ? null : OwnLabel();
         }
 
         return KnownData.Listed(
@@ -130,10 +120,14 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         );
     }
 
+    // A network of changes goes on with them in any job. One of values learns changes only if the job asks for it.
+    private string? LackOfChange() => present.LearnsChange && !Known.LearnsChange ? OwnLabel() : null;
+
+    private string OwnLabel() => $"the label {LabelMerge.Text(reports.First(static report => report.Measured is not null))}";
+
     private static bool IsSame(DescribedLabel known, DescribedLabel own) =>
         known.Column.Equals(own.Column, StringComparison.OrdinalIgnoreCase)
         && known.IsClass == own.IsClass
-        && known.IsChange == own.IsChange
         && (known.Unit ?? own.Unit) == (own.Unit ?? known.Unit);
 
     /// <summary>The classes that a model must know. The labels 10 and 20 make the classes 0 to 20, of which most have no row.</summary>
@@ -165,7 +159,11 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         present switch
         {
             { PredictsInput: true } or { Labels: LabelKind.Bands } when Known.Labels == present.Labels => present,
-            { Measured: { } labels } => present with { Measured = [.. labels.Select(ScaleOf)] },
+            { Measured: { } labels } => present with
+            {
+                Measured = [.. labels.Select(ScaleOf)],
+                Version = Known.LearnsChange ? Known.Version : present.Version,
+            },
             _ => present with
             {
                 Labels = AreNumberedAlike ? LabelKind.Numbers : LabelKind.Names,
@@ -177,17 +175,18 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
 
     private DescribedLabel ScaleOf(DescribedLabel label, int index)
     {
-        // A predictor answers in the label's own unit.
+        // A predictor answers in the label's own unit, and has added the present value to a change.
         if (file.IsPredictor)
         {
-            return label.InOwnUnit();
+            return label.InOwnUnit() with { IsChange = false };
         }
 
         var isGiven = reports.Any(report => report.Measured?.ElementAtOrDefault(index)?.Mean is not null);
-        return isGiven && !Known.IsScaledInModel
+        return isGiven && !Known.IsScaledInModel && label.IsChange == Known.LearnsChange
             ? label
             : label with
             {
+                IsChange = Known.LearnsChange,
                 Mean = Known.Measured?[index].Mean,
                 Deviation = Known.Measured?[index].Deviation,
                 RowMean = Known.Measured?[index].RowMean,

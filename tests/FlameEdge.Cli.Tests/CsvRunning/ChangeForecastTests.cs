@@ -147,15 +147,13 @@ public sealed class ChangeForecastTests : IDisposable
     }
 
     [Fact]
-    public async Task A_monitor_adds_the_present_value_and_a_header_and_a_job_refuse_the_predictor()
+    public async Task A_monitor_adds_the_present_value_and_a_header_refuses_the_predictor()
     {
         string[] change = ["--set", "datasets.files.calendar=none", "--set", "datasets.files.learn=change"];
         var meter = Meter("old.csv", Rising);
         await _files.LearnAsync([meter, .. s_day, .. s_manyTrees, .. change]);
         using var monitor = new LiveNumbers(Predictor.Open(Learned), "m", ["kw"]);
         var export = await Outcome.OfAsync("model", "export", Learned, "--output", _files["model.h"]);
-        var refused = await ScoreAsync(Learned);
-        var scored = await ScoreAsync(Path.Combine(_files.Out, "model.onnx"));
 
         Assert.Equal(
             5012,
@@ -165,15 +163,57 @@ public sealed class ChangeForecastTests : IDisposable
             1.0
         );
         Assert.Contains("'learn'", export.LastLine, StringComparison.Ordinal);
-        Assert.Contains("model.onnx", refused.Error, StringComparison.Ordinal);
-        Assert.True(scored.Code == ExitCode.Ok, scored.Error);
+    }
+
+    [Theory]
+    [InlineData("predictor.onnx", "history=none")]
+    [InlineData("predictor.onnx", "history=week")]
+    [InlineData("model.onnx", "history=week")]
+    public async Task A_run_and_a_job_without_the_new_keys_score_a_forecast_as_its_own_run_did(string file, string history)
+    {
+        var meter = Meter("old.csv", hour => Rising(hour) + (20 * Noise(hour)));
+        await _files.LearnAsync([meter, .. s_day, .. s_manyTrees, "--set", $"datasets.files.{history}"]);
+
+        await RunAsync("scored", meter, "--label", "kw", "--model", Path.Combine(_files.Out, file), "--set", "rounds.count=0");
+        await RunAsync("again", WithoutNewKeys("scored"));
+
+        Assert.All(["scored", "again"], folder => Assert.Equal(ErrorIn(_files.Out), ErrorIn(_files[folder]), 1e-3));
+        using var model = FlameEdgeModel.Open(Path.Combine(_files["again"], "predictor.onnx"));
+        Assert.InRange(model.Predict(Row(5000)).Values["kw"], 4950, 5050);
+    }
+
+    [Fact]
+    public async Task A_job_that_learns_the_change_scores_a_model_of_the_value_as_that()
+    {
+        var meter = Meter("old.csv", Rising);
+        await _files.LearnAsync([meter, .. s_day, "--set", "datasets.files.learn=value"]);
+        string[] change = ["--set", "rounds.count=0", "--set", "datasets.files.learn=change"];
+
+        await RunAsync("scored", [meter, .. s_day, "--model", Path.Combine(_files.Out, "model.onnx"), .. change]);
+
         Assert.Equal(ErrorIn(_files.Out), ErrorIn(_files["scored"]), 1e-3);
+    }
 
-        Task<Outcome> ScoreAsync(string model) =>
-            Outcome.OfAsync("run", meter, "--label", "kw", "--model", model, "--set", "rounds.count=0", "--out", _files["scored"]);
+    // With so small a step, the network still answers as it did.
+    [Theory]
+    [InlineData("predictor.onnx")]
+    [InlineData("model.onnx")]
+    public async Task A_network_of_the_change_learns_further_also_in_a_job_without_the_new_keys(string file)
+    {
+        var meter = Meter("old.csv", Rising);
+        string[] still = ["--set", "training.learningRate=1e-9", "--set", "rounds.count=1"];
+        await RunAsync("first", [meter, .. s_day, "--set", "model.kind=linear", "--set", "rounds.count=2"]);
 
-        static double ErrorIn(string folder) =>
-            OwnFiles.Result(folder).GetProperty("rounds").EnumerateArray().Last().GetProperty("numbers")[0].GetProperty("mae").GetDouble();
+        await RunAsync("tuned", [meter, .. s_day, "--model", Path.Combine(_files["first"], file), .. still]);
+        await RunAsync("again", WithoutNewKeys("tuned"));
+
+        Assert.All([_files["tuned"], _files["again"]], folder => Assert.Equal(AnswerIn(_files["first"]), AnswerIn(folder), 0.1));
+
+        static double AnswerIn(string folder)
+        {
+            using var model = FlameEdgeModel.Open(Path.Combine(folder, "predictor.onnx"));
+            return model.Predict(Row(200)).Values["kw"];
+        }
     }
 
     [Theory]
@@ -226,6 +266,33 @@ public sealed class ChangeForecastTests : IDisposable
     private static double Rising(int hour) => (hour / 2.0) + (hour % 24 < 12 ? 0.25 : 40.25);
 
     private static double Noise(int hour) => Math.Round(new PortableRandom(1, (ulong)hour).NextDouble(), 3);
+
+    // A model ignores a column that it has not learned from.
+    private static Dictionary<string, object?> Row(double load) =>
+        new(StringComparer.Ordinal)
+        {
+            ["time"] = s_monday,
+            ["kw"] = load,
+            ["outside"] = 3,
+        };
+
+    private static double ErrorIn(string folder) =>
+        OwnFiles.Result(folder).GetProperty("rounds").EnumerateArray().Last().GetProperty("numbers")[0].GetProperty("mae").GetDouble();
+
+    private async Task RunAsync(string folder, params string[] args)
+    {
+        var run = await Outcome.OfAsync(["run", .. args, "--out", _files[folder]]);
+        Assert.True(run.Code == ExitCode.Ok, run.Error);
+    }
+
+    // The saved job as it would be written for 0.4.0.
+    private string WithoutNewKeys(string folder)
+    {
+        var job = Path.Combine(_files[folder], "former.yaml");
+        var lines = File.ReadLines(Path.Combine(_files[folder], "job.yaml"));
+        File.WriteAllLines(job, lines.Where(static line => line.Trim() is not ("learn: change" or "history: week")));
+        return job;
+    }
 
     private string Meter(string name, Func<int, double> load, int hours = 3 * Week) =>
         _files.Table(name, "time,kw", hour => FormattableString.Invariant($"{s_monday.AddHours(hour):s},{load(hour):0.000}"), hours);

@@ -110,7 +110,13 @@ public sealed class ChangeTests : TimedFiles
         Assert.Throws<PayloadException>(() =>
             DescriptionText.ReadDescription(DescriptionText.Write(model with { Features = [.. model.Features.Skip(1)] }))
         );
-        Assert.Contains("'learn'", Assert.Throws<DatasetException>(() => Loader.Load(Dataset(plain), model)).Message);
+        Assert.Equal(
+            Loader.Load(Dataset(Squares(10)), model).Rows.Targets.ToArray(),
+            Loader.Load(Dataset(plain), model).Rows.Targets.ToArray()
+        );
+        Assert.All([plain with { Ahead = null }, plain with { Lags = [], Calendar = ["hour"] }], source =>
+            Assert.Contains("present value", Assert.Throws<DatasetException>(() => Loader.Load(Dataset(source), model)).Message)
+        );
     }
 
     private SourceSpec Squares(int count, int daysApart = 1) =>

@@ -7,11 +7,4 @@ internal sealed record DescribedFile(DataDescription Description, bool IsPredict
 {
     /// <summary>An agent lists this under <c>supports</c> if it reads rows as such a file asks, and runs jobs without rounds.</summary>
     public const string Support = "model-files";
-
-    /// <summary>Why a job cannot take the file as its model; null if it can.</summary>
-    public string? ProblemAsModel =>
-        IsPredictor && Description.LearnsChange
-            ? "the model file is a predictor that adds a change to the present value, so a job cannot take it; "
-                + "name the model.onnx beside it, or score it with 'flame-edge model predict'"
-            : null;
 }

@@ -34,7 +34,7 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
     /// <exception cref="DatasetException">The times that <c>--ahead</c> needs cannot be read.</exception>
     public CsvJob Fit(CsvJob job, List<string> decisions, CancellationToken cancellationToken)
     {
-        job = request.Model?.Described?.ProblemAsModel is { } problem ? throw new DatasetException(problem) : job with { Ahead = Ahead };
+        job = job with { Ahead = Ahead };
         if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry || entry["ahead"] is null)
         {
             return job;

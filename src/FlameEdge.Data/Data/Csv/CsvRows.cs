@@ -211,8 +211,8 @@ internal sealed class CsvRows : RowTable
                 Name,
                 $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets"
             )
-        : description.LearnsChange != _source.LearnsChange
-            ? throw SourceFile.Fault(Name, "the job's datasets differ in 'learn'; write the same for all")
+        : description.LearnsChange && _source is { Ahead: null } or { Lags: [] }
+            ? throw SourceFile.Fault(Name, "the model learns the change from the present value; write 'ahead', and remove 'lags: none'")
         : Make(
             _source,
             _tables,
