@@ -40,9 +40,11 @@ internal static class DataLine
             );
         }
 
-        if (report.LeftOut.Count > 0)
+        // A model file may take a column that the dataset alone would leave out, such as a machine's age.
+        var taken = (description?.Features ?? []).Select(static feature => feature.Column).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (report.LeftOut.Where(column => !taken.Contains(column.Key)).ToList() is [_, ..] leftOut)
         {
-            parts.Add($"left out {Listed(report.LeftOut, column => $"{Excerpt.Of(column.Key)} ({column.Value})")}");
+            parts.Add($"left out {Listed(leftOut, column => $"{Excerpt.Of(column.Key)} ({column.Value})")}");
         }
 
         if (report.AbsentIgnored is { } absent)

@@ -91,6 +91,19 @@ public sealed class MachineAgeTests : IDisposable
         Assert.Equal(options is [], run.Output.Contains("its age", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_score_does_not_call_the_age_left_out()
+    {
+        await _files.LearnAsync(Lives());
+        string[] model = ["--model", Path.Combine(_files.Out, "predictor.onnx"), "--set", "rounds.count=0"];
+
+        var run = await Outcome.OfAsync(["run", .. Lives(), .. model, "--out", _files["scored"]]);
+
+        Assert.True(run.Code == ExitCode.Ok, run.Error);
+        Assert.Contains("features cycle, oil, noise; left out shift", run.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("row number", run.Output, StringComparison.Ordinal);
+    }
+
     private string[] Lives(string name = "cycle", string kind = "age") =>
         [.. Enumerable.Range(0, 3).Select(number => Life(number, name, kind)), "--label", "left"];
 
