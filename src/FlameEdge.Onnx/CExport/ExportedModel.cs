@@ -115,7 +115,7 @@ internal sealed class ExportedModel
                 + "Learn it with 'window.samples', and without 'ahead' and 'lags'",
             _ when CalendarFeatures.TextOf(Description) is { } calendar =>
                 $"it needs the {calendar} of each row, and a header has no clock. {CalendarFeatures.WayWithout}",
-            { LearnsChange: true } => "it has learned a change, which a header does not add up. Remove 'learn' and 'history' from the job",
+            { HasHistory: true } => "it takes a week of history, which only files supply. Remove 'history' from the job",
             _ when MeasuredColumns.Of(Description).Texts is [var column, ..] =>
                 $"column '{Excerpt.Of(column)}' holds text. Learn without it (--ignore), or replace its texts with numbers",
             _ => null,

@@ -1,3 +1,6 @@
+using FlameEdge.Models.Description;
+using static System.FormattableString;
+
 namespace FlameEdge.Onnx.CExport;
 
 /// <summary>Writes the function <c>predict</c>, which turns logits into probabilities, or into values in their own unit.</summary>
@@ -51,6 +54,18 @@ internal static class PredictCode
         source.Code("/* The scale of the predicted values. */");
         source.Floats("means", labels.Select(static label => (float)label.Scaled.Mean));
         source.Floats("deviations", labels.Select(static label => (float)label.Scaled.Deviation));
-        return [$"{Each} scores[k] = scores[k] * $_deviations[k] + $_means[k];"];
+        var changes = labels.Index().Where(static label => label.Item.IsChange);
+        return
+        [
+            $"{Each} scores[k] = scores[k] * $_deviations[k] + $_means[k];",
+            .. changes.Select(label => AddPresent(label.Index, label.Item, model)),
+        ];
+    }
+
+    // A missing present value counts as the mean, as in the predictor.
+    private static string AddPresent(int index, DescribedLabel label, ExportedModel model)
+    {
+        var present = Invariant($"features[{ChangeFeatures.PlaceOf(label.Column, model.Inputs)}]");
+        return Invariant($"scores[{index}] += isnan({present}) ? (float){CSource.Literal(label.Scaled.ForScores().Mean)} : {present};");
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using FlameEdge.Cli.Tests.CExport;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
@@ -147,13 +148,12 @@ public sealed class ChangeForecastTests : IDisposable
     }
 
     [Fact]
-    public async Task A_monitor_adds_the_present_value_and_a_header_refuses_the_predictor()
+    public async Task A_monitor_adds_the_present_value()
     {
         string[] change = ["--set", "datasets.files.calendar=none", "--set", "datasets.files.learn=change"];
         var meter = Meter("old.csv", Rising);
         await _files.LearnAsync([meter, .. s_day, .. s_manyTrees, .. change]);
         using var monitor = new LiveNumbers(Predictor.Open(Learned), "m", ["kw"]);
-        var export = await Outcome.OfAsync("model", "export", Learned, "--output", _files["model.h"]);
 
         Assert.Equal(
             5012,
@@ -162,7 +162,6 @@ public sealed class ChangeForecastTests : IDisposable
             ])[0],
             1.0
         );
-        Assert.Contains("'learn'", export.LastLine, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -180,6 +179,33 @@ public sealed class ChangeForecastTests : IDisposable
         Assert.All(["scored", "again"], folder => Assert.Equal(ErrorIn(_files.Out), ErrorIn(_files[folder]), 1e-3));
         using var model = FlameEdgeModel.Open(Path.Combine(_files["again"], "predictor.onnx"));
         Assert.InRange(model.Predict(Row(5000)).Values["kw"], 4950, 5050);
+    }
+
+    [Fact]
+    public async Task The_saved_job_without_its_calendar_gives_a_header_that_adds_the_present_value()
+    {
+        await _files.LearnAsync([Meter("old.csv", Rising), .. s_day, .. s_manyTrees]);
+        await RunAsync("plain", _files.Job, "--set", "datasets.files.calendar=none");
+        using var bench = new HeaderBench(Path.Combine(_files["plain"], "predictor.onnx"));
+        float[] loads = [20, 5000, float.NaN];
+        await bench.ExportAsync();
+        await bench.CompileAsync();
+
+        float[] found = [.. (await bench.RunAsync(loads)).SelectMany(static row => row.Scores)];
+
+        Assert.Equal(5012, found[1], 1.0);
+        Assert.Equal(bench.Model.PredictNumbers(new(3, loads, [])), found, static (one, other) => Math.Abs(one - other) < 0.001);
+    }
+
+    [Fact]
+    public async Task A_header_refuses_a_history()
+    {
+        string[] keys = ["--set", "datasets.files.calendar=none", "--set", "datasets.files.history=week"];
+        await _files.LearnAsync([Meter("old.csv", Rising), .. s_day, .. keys]);
+
+        var export = await Outcome.OfAsync("model", "export", Learned, "--output", _files["model.h"]);
+
+        Assert.Contains("Remove 'history'", export.LastLine, StringComparison.Ordinal);
     }
 
     [Fact]

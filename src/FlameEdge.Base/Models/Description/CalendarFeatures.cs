@@ -16,8 +16,7 @@ internal static class CalendarFeatures
     public const string Weekday = "calendar weekday";
 
     /// <summary>The advice of a program that cannot supply them.</summary>
-    public const string WayWithout =
-        "Learn it with --set datasets.files.calendar=none, or remove 'calendar', 'learn' and 'history' from the job";
+    public const string WayWithout = "Learn it with --set datasets.files.calendar=none, or remove 'calendar' and 'history' from the job";
 
     /// <summary>The feature for a word under <c>calendar</c>.</summary>
     public static DescribedFeature Of(string part) => new() { Column = $"{Kind} {part}", Kind = Kind };
