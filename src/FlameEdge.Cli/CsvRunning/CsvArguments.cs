@@ -132,6 +132,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
         made.BeforeChange = () =>
             Make(format, request with { IsBeforeChange = true }, settings, folder, TextWriter.Null, cancellationToken);
+        made.WithInputs = inputs => Make(format, request with { Inputs = inputs }, settings, folder, TextWriter.Null, cancellationToken);
         return made;
     }
 

@@ -31,6 +31,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>True to make a forecast as release 0.4.0 did: of the value itself, and from all columns.</summary>
     public bool IsBeforeChange { get; init; }
 
+    /// <summary>The inputs of the forecast that is resumed; null to choose them.</summary>
+    public Forecasts.ChosenInputs? Inputs { get; init; }
+
     /// <summary>The request without what its model file records; null if that records nothing.</summary>
     public CsvRequest? Undescribed => Model?.Described is null ? null : this with { Model = Model with { Described = null } };
 

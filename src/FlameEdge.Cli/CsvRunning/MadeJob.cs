@@ -1,5 +1,6 @@
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.CsvRunning.Forecasts;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
 using FlameEdge.Models.Description;
@@ -47,6 +48,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Makes the job of releases that had no key <c>learn</c>.</summary>
     public Func<MadeJob>? BeforeChange { get; set; }
 
+    /// <summary>Makes the job of a forecast with these inputs.</summary>
+    public Func<ChosenInputs, MadeJob>? WithInputs { get; set; }
+
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
 
@@ -64,6 +68,10 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         SavedJob.Read(Folder) switch
         {
             { } saved when BeforeChange is { } make && Has(_text, Change) && !Has(saved, Change) => make().ForResume(),
+            { } saved when WithInputs is { } make && Has(_text, Change) && ChosenInputs.Of(saved) != ChosenInputs.Of(_text) => make(
+                    ChosenInputs.Of(saved)
+                )
+                .ForResume(),
             { } saved when Has(saved, LastLayer) => this,
             not null when BeforeSolving is { } make && Has(_text, LastLayer) => make().ForResume(),
             { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),

@@ -270,6 +270,32 @@ public sealed class ChangeForecastTests : IDisposable
         Assert.Equal(model, OwnFiles.ModelIn(_files.Out));
     }
 
+    // The first file's column gives tomorrow's load away, or is its opposite in the held-back rows. The second file is the other case.
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_run_resumes_with_its_inputs_although_new_rows_favour_others(bool helps)
+    {
+        await _files.LearnAsync([Planned(helps), .. s_day, .. s_manyTrees]);
+        var model = OwnFiles.ModelIn(_files.Out);
+
+        await _files.LearnAsync([Planned(!helps), .. s_day, .. s_manyTrees, "--resume"]);
+
+        Assert.Equal(helps, _files.Features.Contains("plan"));
+        Assert.Equal(model, OwnFiles.ModelIn(_files.Out));
+
+        string Planned(bool isRight) =>
+            _files.Table(
+                "old.csv",
+                "time,kw,plan",
+                hour =>
+                    FormattableString.Invariant(
+                        $"{s_monday.AddHours(hour):s},{Noise(hour)},{(isRight || hour < 380 ? Noise(hour + 24) : 1 - Noise(hour + 24))}"
+                    ),
+                3 * Week
+            );
+    }
+
     [Fact]
     public void A_job_that_learns_the_change_needs_newer_agents_and_is_another_job_for_a_resume()
     {

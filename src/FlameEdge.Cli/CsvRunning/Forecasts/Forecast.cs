@@ -91,7 +91,14 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
 
         decisions.Add("It learns the change from the present value, so that it can follow a new level.");
         var longest = days.Max(static own => own?.Count ?? 0);
-        return new InputChoice(settings, kinds, decisions).Fit(job with { LearnsChange = true }, longest, cancellationToken);
+        return new InputChoice(settings, kinds, request.Inputs, decisions).Fit(
+            job with
+            {
+                LearnsChange = true,
+            },
+            longest,
+            cancellationToken
+        );
     }
 
     private static CsvJob WithCalendar(CsvJob job, int days, List<string> decisions)

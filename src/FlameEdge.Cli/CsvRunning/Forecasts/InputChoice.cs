@@ -8,8 +8,9 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.CsvRunning.Forecasts;
 
 /// <summary>Decides by trials whether a forecast gets the other columns, and a week of history. It keeps what the user has set.</summary>
+/// <param name="resumed">The choice of the run that is resumed; null to run the trials.</param>
 /// <param name="decisions">Gets the lines that explain the choice.</param>
-internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, List<string> decisions)
+internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, ChosenInputs? resumed, List<string> decisions)
 {
     // The first week of a file has no history, and the last fifth is held back.
     private const int DaysForHistory = 28;
@@ -29,6 +30,12 @@ internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, Lis
 
         var triesHistory = days >= DaysForHistory && entry["history"] is null && IsValid(job with { HasHistory = true });
         var triesColumns = entry["features"] is null && IsValid(job with { HasOnlyLabel = true });
+        if (resumed is not null)
+        {
+            decisions.Add("It keeps the inputs that the run began with.");
+            return job with { HasOnlyLabel = triesColumns && resumed.HasOnlyLabel, HasHistory = resumed.HasHistory };
+        }
+
         var widest = job with { HasHistory = triesHistory };
         if (!(triesHistory || triesColumns) || InputTrial.Of(settings.TryRead(widest, kinds), cancellationToken) is not { } trial)
         {
