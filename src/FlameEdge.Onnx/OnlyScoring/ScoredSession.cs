@@ -24,6 +24,9 @@ internal sealed class ScoredSession(ScoredGraph graph, string name, int outputs,
     /// <summary>The number of values in a row.</summary>
     public int Width { get; } = graph.Shape.Aggregate(1, static (product, size) => checked(product * size));
 
+    // skl2onnx 1.20 writes faulty graphs for ensembles of classifiers that have no probabilities.
+    private bool JoinsClassifiers => graph.Model.Graph.Node.Count(static node => node.OpType is "SVMClassifier" or "LinearClassifier") > 1;
+
     /// <summary>Runs a few made rows. Returns true if the outputs of each are probabilities, as those of a random forest are.</summary>
     /// <inheritdoc cref="Run" path="/exception"/>
     public bool GivesProbabilities() => Run(MadeRows(), TrialRows).Chunk(outputs).All(AreProbabilities);
@@ -77,7 +80,15 @@ internal sealed class ScoredSession(ScoredGraph graph, string name, int outputs,
     }
 
     private ModelMismatchException NoAnswer(int count, string cause) =>
-        new($"{name} must give float32 [{count}, {outputs}] for {count} rows; export it so, with an open batch axis ({cause})");
+        new(
+            $"{name} must give float32 [{count}, {outputs}] for {count} rows; "
+                + (
+                    JoinsClassifiers
+                        ? "for bagging or stacking, put each SVC or LinearSVC into CalibratedClassifierCV, and export it again"
+                        : "export it so"
+                )
+                + $", with an open batch axis ({cause})"
+        );
 
     private ModelMismatchException OtherOutputs(long width) =>
         new(

@@ -10,7 +10,16 @@ namespace FlameEdge.Cli.Tests.OnlyScoring;
 [Trait("group", "all")]
 public sealed class OtherToolTests : WearFiles
 {
-    private static readonly string[] s_refused = ["logistic-double", "logistic-frame", "svc-pairs", "svc-rest", "neighbours"];
+    private static readonly string[] s_refused =
+    [
+        "logistic-double",
+        "logistic-frame",
+        "svc-pairs",
+        "svc-rest",
+        "svc-bagging",
+        "svc-stacking",
+        "neighbours",
+    ];
 
     public static TheoryData<string> Classifiers =>
         [.. OtherTool.All.Where(static one => one.Value.Labels is not null).Select(static one => one.Key).Except(s_refused)];
@@ -61,6 +70,8 @@ public sealed class OtherToolTests : WearFiles
     [InlineData("logistic-frame", "numpy.float32")]
     [InlineData("svc-pairs", "decision_function_shape=\"ovr\"")]
     [InlineData("svc-rest", "CalibratedClassifierCV")]
+    [InlineData("svc-bagging", "CalibratedClassifierCV")]
+    [InlineData("svc-stacking", "CalibratedClassifierCV")]
     [InlineData("neighbours", "options={\"optim\": \"cdist\"}")]
     public async Task A_file_that_cannot_answer_is_refused_with_the_export_of_one_that_can(string name, string remedy)
     {

@@ -53,6 +53,11 @@ class Kind:
         return pd.DataFrame(rows, columns=COLUMNS) if self.sample == "frame" else rows.astype(self.sample)
 
 
+def calibrated(model: Any) -> Any:
+    """The model with probabilities."""
+    return calibration.CalibratedClassifierCV(model, ensemble=False)
+
+
 def scaled(model: Any) -> Any:
     """A pipeline with a scaler before the model."""
     return pipeline.make_pipeline(preprocessing.StandardScaler(), model)
@@ -78,7 +83,11 @@ def kinds() -> dict[str, Kind]:
         "svc-pairs": Kind(svm.SVC(decision_function_shape="ovo"), THREE),
         "svc-probability": Kind(svm.SVC(probability=True, random_state=0), THREE),
         "svc-rest": Kind(multiclass.OneVsRestClassifier(svm.SVC()), THREE),
-        "svc-rest-calibrated": Kind(multiclass.OneVsRestClassifier(calibration.CalibratedClassifierCV(svm.SVC(), ensemble=False)), THREE),
+        "svc-rest-calibrated": Kind(multiclass.OneVsRestClassifier(calibrated(svm.SVC())), THREE),
+        "svc-bagging": Kind(ensemble.BaggingClassifier(svm.SVC(), n_estimators=2, random_state=0), TWO),
+        "svc-stacking": Kind(ensemble.StackingClassifier([("svc", svm.SVC())]), TWO),
+        "svc-bagging-calibrated": Kind(ensemble.BaggingClassifier(calibrated(svm.LinearSVC(random_state=0)), 2, random_state=0), TWO),
+        "svc-stacking-calibrated": Kind(ensemble.StackingClassifier([("svc", calibrated(svm.SVC()))]), TWO),
         "forest-two": Kind(ensemble.RandomForestClassifier(10, random_state=0), TWO),
         "forest-numbers": Kind(ensemble.RandomForestClassifier(**trees), [-1, 2, 10], PLAIN),
         "boosting": Kind(ensemble.GradientBoostingClassifier(**trees), [0, 1]),
