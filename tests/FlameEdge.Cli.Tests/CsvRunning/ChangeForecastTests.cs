@@ -75,7 +75,7 @@ public sealed class ChangeForecastTests : IDisposable
     }
 
     [Fact]
-    public async Task A_column_that_tells_tomorrows_load_is_kept()
+    public async Task A_column_that_tells_tomorrows_load_is_kept_and_the_run_says_that_the_scored_rows_chose_it()
     {
         var file = _files.Table(
             "old.csv",
@@ -83,9 +83,12 @@ public sealed class ChangeForecastTests : IDisposable
             hour => FormattableString.Invariant($"{s_monday.AddHours(hour):s},{Noise(hour)},{Noise(hour + 24)}"),
             3 * Week
         );
-        await _files.LearnAsync([file, .. s_day, .. s_manyTrees]);
-
+        var run = await _files.LearnAsync([file, .. s_day, .. s_manyTrees]);
         Assert.Contains("plan", _files.Features);
+        Assert.Contains("choose its inputs, so new rows may score a little worse", run.Output, StringComparison.Ordinal);
+
+        var given = await _files.LearnAsync([file, .. s_day, "--set", "datasets.files.features=[plan]"]);
+        Assert.DoesNotContain("choose its inputs", given.Output, StringComparison.Ordinal);
     }
 
     // The column gives the change away in the learned rows, and is the opposite in the held-back ones.

@@ -42,15 +42,17 @@ internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, Cho
             return job;
         }
 
+        triesColumns &= trial.HasOtherColumns;
+        if (!triesHistory && !triesColumns)
+        {
+            return job;
+        }
+
+        decisions.Add("Trials on the held-back rows choose its inputs, so new rows may score a little worse.");
         var error = trial.Run(hasOthers: true, hasHistory: !triesHistory, cancellationToken).Error;
 
         // Other columns can show trees which season a row is from, and a new season then gets wrong answers.
-        if (
-            triesColumns
-            && trial.HasOtherColumns
-            && trial.Run(hasOthers: false, hasHistory: !triesHistory, cancellationToken).Error is var alone
-            && alone < error
-        )
+        if (triesColumns && trial.Run(hasOthers: false, hasHistory: !triesHistory, cancellationToken).Error is var alone && alone < error)
         {
             decisions.Add($"The other columns are left out: {Compared(error, alone)}. To learn from them, add {Option("features=[]")}");
             job = job with { HasOnlyLabel = true };
