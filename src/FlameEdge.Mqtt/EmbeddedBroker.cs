@@ -172,7 +172,8 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     private static MqttServer ServerOf(MqttServerOptions configured)
     {
         var factory = new MqttServerFactory();
-        return factory.CreateMqttServer(configured, factory.DefaultServerAdapters.Select(make => new GuestListener(make(factory))));
+        var turns = new RetainedTurns();
+        return factory.CreateMqttServer(configured, factory.DefaultServerAdapters.Select(make => new GuestListener(make(factory), turns)));
     }
 
     private static MqttServerOptions Configure(EmbeddedBrokerOptions options, int port)

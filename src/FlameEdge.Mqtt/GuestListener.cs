@@ -7,7 +7,7 @@ using MQTTnet.Server;
 namespace FlameEdge.Mqtt;
 
 /// <summary>Assigns ids to MQTT 3.1.1 clients that connect without one, as many tools do. The server library would refuse them.</summary>
-internal sealed class GuestListener(IMqttServerAdapter listener) : IMqttServerAdapter
+internal sealed class GuestListener(IMqttServerAdapter listener, RetainedTurns turns) : IMqttServerAdapter
 {
     public Func<IMqttChannelAdapter, Task>? ClientHandler
     {
@@ -15,7 +15,7 @@ internal sealed class GuestListener(IMqttServerAdapter listener) : IMqttServerAd
         set
         {
             field = value;
-            listener.ClientHandler = value is null ? null : client => value(new GuestChannel(client));
+            listener.ClientHandler = value is null ? null : client => ServeAsync(new(client, turns), value);
         }
     }
 
@@ -27,4 +27,16 @@ internal sealed class GuestListener(IMqttServerAdapter listener) : IMqttServerAd
     public Task StopAsync() => listener.StopAsync();
 
     public void Dispose() => listener.Dispose();
+
+    private static async Task ServeAsync(GuestChannel guest, Func<IMqttChannelAdapter, Task> serve)
+    {
+        try
+        {
+            await serve(guest);
+        }
+        finally
+        {
+            guest.LeaveTurn();
+        }
+    }
 }

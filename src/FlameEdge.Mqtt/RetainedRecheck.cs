@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>
 /// Asks the broker again for expected retained messages that have not arrived. A subscriber can miss a message that is retained at the
-/// moment it subscribes. This was seen on the embedded broker, and clusters give no guarantee.
+/// moment it subscribes. This happens on brokers made with MQTTnet, and clusters give no guarantee.
 /// </summary>
 /// <param name="ask">Subscribes again, so that the broker sends all retained messages again.</param>
 /// <param name="isMissing">Returns true if an expected message is missing.</param>
