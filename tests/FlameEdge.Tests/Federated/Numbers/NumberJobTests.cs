@@ -1,3 +1,4 @@
+using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Federated.Numbers;
@@ -125,7 +126,16 @@ public sealed class NumberJobTests : IDisposable
     {
         var observer = await PowerMeters.Job(text).RunAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal(("completed", null), (observer.End!.State, observer.End.Reason));
+        // A job that takes the fastest updates may never get one trainer's, and then rightly warns about it.
+        var isRace = observer
+            .Rounds.SelectMany(static one => one.Verdicts)
+            .Any(static one => one is { Verdict: Verdict.Surplus } or { Staleness: not null });
+        var doubts = observer.End!.Doubts.Where(doubt =>
+            !isRace || !doubt.StartsWith("the job never learned from", StringComparison.Ordinal)
+        );
+        Assert.Equal("completed", observer.End.State);
+        Assert.Empty(doubts);
+        Assert.True(observer.End.Reason is null || observer.End.Doubts.Count > 0, observer.End.Reason);
         var round = observer.End.Rounds[^1];
         var number = Assert.Single(observer.End.Rounds[^1].Numbers!);
         Assert.Equal((null, meters.Scored), (round.Accuracy, round.EvaluationRows));
