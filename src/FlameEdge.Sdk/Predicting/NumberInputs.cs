@@ -85,7 +85,7 @@ internal sealed class NumberInputs(DataDescription description, IReadOnlyList<st
             _ => throw NoNumber(at, value),
         };
 
-    // Only the words of a switch, such as On, Off and Unknown, can stand in a column of numbers. Other enums are stored as their numbers.
+    // In a yes/no column, an enum with members such as On and Off is read by name. Any other enum is read as its number.
     private bool MeansItsName(int at, Enum member) =>
         _takesWords[at]
         && Array.Exists(Enum.GetNames(member.GetType()), static name => YesNoCells.MeaningOfOnly(name) is not null)
