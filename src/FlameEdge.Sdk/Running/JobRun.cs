@@ -139,6 +139,11 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
                     $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}"
                 );
             }
+
+            if (_workers.Count < plan.Workers.Count)
+            {
+                await RunEnd.PublishAsync(notices, output, request.Time, cancellationToken);
+            }
         }
         catch (UserCodeException error) when (error.Detail is not null)
         {

@@ -128,6 +128,9 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <summary>Publishes the remaining messages, within a time limit.</summary>
     public ValueTask DisposeAsync() => _queue.DisposeAsync();
 
+    /// <inheritdoc cref="NoticeQueue.FinishAsync"/>
+    internal Task FinishAsync(CancellationToken cancellationToken) => _queue.FinishAsync(cancellationToken);
+
     // Rounded for people to read. The round's record keeps all digits.
     private static WorkerVerdict Short(WorkerVerdict verdict) =>
         verdict.Loss is { } loss && double.IsFinite(loss)

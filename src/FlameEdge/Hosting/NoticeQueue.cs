@@ -30,6 +30,13 @@ internal sealed class NoticeQueue : IAsyncDisposable
     /// <summary>Queues a message, which is published as soon as the broker is reachable.</summary>
     public void Post(BulletinKind kind, byte[] json) => _queue.Writer.TryWrite((kind, json));
 
+    /// <summary>Takes no further message, and waits until the broker has those that are queued.</summary>
+    public Task FinishAsync(CancellationToken cancellationToken)
+    {
+        _queue.Writer.TryComplete();
+        return _pump.WaitAsync(cancellationToken);
+    }
+
     /// <summary>Publishes the remaining messages, within a time limit.</summary>
     public async ValueTask DisposeAsync()
     {
