@@ -28,6 +28,7 @@ internal sealed class FoundSensors(
     // The search and the page both change the settings.
     private readonly Lock _gate = new();
     private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
+    private string _agent = agent;
     private volatile SensorSearch? _search;
     private volatile Action<AgentConfiguration>? _changed;
 
@@ -35,10 +36,11 @@ internal sealed class FoundSensors(
     public IReadOnlyList<TopicMessage> Latest() => _search?.Survey.Latest() ?? [];
 
     /// <summary>Listens, shows the sensors found, and adds them to the settings. A new file is written only after listening.</summary>
+    /// <param name="chooseName">Gives the name for a new file. Another gateway may have taken the first choice during the search.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
-    public async Task ListenAsync(CancellationToken cancellationToken)
+    public async Task ListenAsync(Func<CancellationToken, Task<string>> chooseName, CancellationToken cancellationToken)
     {
-        _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, agent, time, cancellationToken);
+        _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
         _search.AllowRebirths(request.Rebirth);
         screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
         await Task.Delay(request.Listen, time, cancellationToken);
@@ -47,7 +49,8 @@ internal sealed class FoundSensors(
         _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
         {
-            file.Create(agent, request.Sensors);
+            await RenameAsync(_search, await chooseName(cancellationToken));
+            file.Create(_agent, request.Sensors);
         }
 
         Describe(proposal).ForEach(screen.Line);
@@ -67,7 +70,7 @@ internal sealed class FoundSensors(
             {
                 if (_search is null)
                 {
-                    _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, agent, time, cancellationToken);
+                    _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
                     _search.AllowRebirths(request.Rebirth);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }
@@ -111,7 +114,7 @@ internal sealed class FoundSensors(
                 screen.News($"{dataset}: a person has {(asked.IsWatched ? "added" : "left out")} {name}");
             }
 
-            return choice.List(agent);
+            return choice.List(_agent);
         }
     }
 
@@ -120,6 +123,17 @@ internal sealed class FoundSensors(
 
     private static string NamesOf(ProposedDataset dataset) =>
         dataset.Devices.Count > 1 ? $"{dataset.Devices[0]} and {dataset.Devices.Count - 1} more" : string.Concat(dataset.Devices);
+
+    // A search tells its own agent from others by the name, so another name needs a new search.
+    private async Task RenameAsync(SensorSearch search, string name)
+    {
+        if (name != _agent)
+        {
+            _agent = name;
+            _search = null;
+            await search.DisposeAsync();
+        }
+    }
 
     private void Search(SensorSearch search, Action<AgentConfiguration> changed)
     {

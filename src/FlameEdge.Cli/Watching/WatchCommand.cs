@@ -151,7 +151,8 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         if (isSearching && finds is not null)
         {
             status.Status("listening for sensors");
-            await status.DuringAsync(waiting.ExecuteAsync(token => new(finds.ListenAsync(token)), cancellationToken).AsTask());
+            var listening = waiting.ExecuteAsync(token => new(finds.ListenAsync(ChooseNameAgainAsync, token)), cancellationToken);
+            await status.DuringAsync(listening.AsTask());
         }
 
         if (ClientFile.Keep(request.Folder.ClientFile, mqtt, file.Files) is { } warning)
@@ -244,6 +245,24 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         {
             screen.Warn($"watch starts without the fleet, and cannot check that the name {_name} is free: {error.Message}");
         }
+    }
+
+    // A name that the user gave, or that is the login, cannot change.
+    private async Task<string> ChooseNameAgainAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (request is { Name: null, Mqtt: { User: not null } or { PasswordFile: null } })
+            {
+                await ChooseNameAsync(cancellationToken);
+            }
+        }
+        catch (ChannelException error)
+        {
+            screen.Warn($"watch cannot check that the name {_name} is still free: {error.Message}");
+        }
+
+        return _name;
     }
 
     // Agent, page and controller share one login. Without a user each would log in under its own name.

@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Channels;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
@@ -64,6 +65,28 @@ public sealed class WatchCommandTests : IDisposable
         await watch.SaidAsync("The controller that has the job 'cnc' does not run.");
 
         Assert.True(Directory.Exists(job));
+    }
+
+    [Fact]
+    public async Task It_takes_another_name_if_a_gateway_with_its_host_name_has_started_during_the_search()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        var name = GatewayName.Choose(given: null, Environment.MachineName, new Dictionary<string, bool>());
+        await using var other = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new(name));
+        var birth = $$"""
+            { "agent": "{{name}}", "incarnation": 1, "version": "test", "limits": {},
+              "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 } }
+            """;
+
+        // The pause keeps the search open until the other gateway is there.
+        await using var watch = Start("watch --listen 10s --port 0 --broker " + broker.Uri.OriginalString);
+        await watch.SaidAsync("Listening for sensors");
+        watch.Signal("STOP");
+        await other.Bulletin.PostAsync(BulletinTopic.OfFleet(new(name), BulletinKind.Birth), Encoding.UTF8.GetBytes(birth), default);
+        watch.Signal("CONT");
+
+        Assert.EndsWith("-2.", await watch.SaidAsync("The agent's name is "), StringComparison.Ordinal);
+        Assert.Contains("-2\"", await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]), StringComparison.Ordinal);
     }
 
     [Theory]
