@@ -28,7 +28,7 @@ internal static class RunsText
         status.Versions?.FirstOrDefault(version => version.Name == model)?.Gateways switch
         {
             null => $"{model} in use",
-            0 => $"{model} offered, but no connected gateway reports that it uses it",
+            0 => $"{model} offered, but not in use on a connected gateway (a monitor tries it first)",
             var count => $"{model} in use on {count} {(count == 1 ? "gateway" : "gateways")}",
         };
 

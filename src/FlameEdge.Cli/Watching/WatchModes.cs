@@ -43,7 +43,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
             new("Options for live alarms on a phone:", NotifyArguments.Names),
             new("Options for the connection to the broker:", ["--config", .. ClientSetting.All.Select(static setting => setting.Option)]),
             new("Options for a second broker, which only the sensors use:", [.. SensorBrokerArguments.Names]),
-            new("Options for the page, live and with --demo:", s_page),
+            new("Options for the dashboard, live and with --demo:", s_page),
             new("Options to play recordings, with --file:", ofReplay),
             new("Options for the demo, with --demo:", s_demo),
         ];
