@@ -24,11 +24,14 @@ public sealed class LearnVerbTests
         await plant.JoinAsync("gw-1");
         (await plant.LearnAsync("cnd")).IsRefusal(ExitCode.BadJob, "no gateway has the dataset 'cnd'", "They have: cnc");
         (await plant.LearnAsync("../Cnc #")).IsRefusal(ExitCode.BadJob, "They have: cnc");
-        (await plant.LearnAsync("cnc", "--shared", "--controller", "other")).IsRefusal(
-            ExitCode.TimedOut,
-            "controller 'other' did not answer",
-            "'flame-edge controller' starts one"
+
+        // On a busy machine, the short timeout may end an earlier step.
+        string[] toOther = ["learn", "cnc", "--shared", "--controller", "other", "--timeout", "3", "--folder", plant.Fleet.PathOf("jobs")];
+        var unanswered = await Eventually.ValueAsync(
+            () => plant.Fleet.AskAsync(toOther),
+            static outcome => outcome.Error.Contains("controller 'other'", StringComparison.Ordinal)
         );
+        unanswered.IsRefusal(ExitCode.TimedOut, "controller 'other' did not answer", "'flame-edge controller' starts one");
 
         await plant.StopAsync("gw-1");
         (await plant.LearnAsync("cnc")).IsRefusal(ExitCode.BadJob, "Start gw-1 again");

@@ -6,7 +6,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Watching;
 
-/// <summary><c>watch --demo</c>, with all the time that a busy machine needs.</summary>
+/// <summary><c>watch --demo</c>. <see cref="DocumentationTests"/> plays its whole story, and compares it with the README.</summary>
 [Trait("group", "broker")]
 public sealed class DemoTests : IDisposable
 {
@@ -20,19 +20,15 @@ public sealed class DemoTests : IDisposable
     }
 
     [Fact]
-    [Trait("group", "all")]
-    public async Task The_demo_prints_what_the_readme_shows()
+    public void The_readme_runs_the_demo_and_shows_the_borrowed_fault()
     {
         var blocks = DocumentationPage
             .Read("README.md")
-            .Blocks.SkipWhile(static block => !block.Lines.Contains("./flame-edge watch --demo"));
-        var shown = blocks.First(static block => block.Mark == "shows").Lines;
+            .Blocks.SkipWhile(static block => !block.Lines.Contains("./flame-edge watch --demo"))
+            .ToList();
 
-        await PlayAsync(patience: TimeSpan.FromMinutes(10));
-
-        var missing = ShownOutput.Missing(shown, _output.ToString());
-        Assert.True(missing is null, $"The demo has no line '{shown[missing ?? 0]}':\n{_output}{_error}");
-        Assert.Contains(shown, static line => line.Contains("ALARM  cnc-2: looks like bearing, known from gw-1", StringComparison.Ordinal));
+        Assert.True(blocks is [{ Runs: true, IsSlow: false }, { Mark: "shows" }, ..]);
+        Assert.Contains("ALARM  cnc-2: looks like bearing, known from gw-1", blocks[1].Text, StringComparison.Ordinal);
     }
 
     [Fact]
