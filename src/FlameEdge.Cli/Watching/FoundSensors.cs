@@ -40,16 +40,23 @@ internal sealed class FoundSensors(
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
     public async Task ListenAsync(Func<CancellationToken, Task<string>> chooseName, CancellationToken cancellationToken)
     {
-        _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
-        _search.AllowRebirths(request.Rebirth);
-        screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
-        await Task.Delay(request.Listen, time, cancellationToken);
-        var proposal = _search.Propose(file.Exists ? kept.Reserve(file.ReadJson()) : null, kept.Earlier);
+        var search = await CollectAsync(cancellationToken);
+
+        // A search tells its own devices from those of other agents by the name, so another name needs a new search.
+        while (!file.Exists && await chooseName(cancellationToken) is var name && name != _agent)
+        {
+            screen.Line($"Another gateway has taken the name {_agent}, so the search begins again.");
+            _agent = name;
+            _search = null;
+            await search.DisposeAsync();
+            search = await CollectAsync(cancellationToken);
+        }
+
+        var proposal = search.Propose(file.Exists ? kept.Reserve(file.ReadJson()) : null, kept.Earlier);
         screen.Write(output => ProposalText.Write(proposal, request.Listen, output));
         _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
         {
-            await RenameAsync(_search, await chooseName(cancellationToken));
             file.Create(_agent, request.Sensors);
         }
 
@@ -124,15 +131,14 @@ internal sealed class FoundSensors(
     private static string NamesOf(ProposedDataset dataset) =>
         dataset.Devices.Count > 1 ? $"{dataset.Devices[0]} and {dataset.Devices.Count - 1} more" : string.Concat(dataset.Devices);
 
-    // A search tells its own agent from others by the name, so another name needs a new search.
-    private async Task RenameAsync(SensorSearch search, string name)
+    private async Task<SensorSearch> CollectAsync(CancellationToken cancellationToken)
     {
-        if (name != _agent)
-        {
-            _agent = name;
-            _search = null;
-            await search.DisposeAsync();
-        }
+        var search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
+        _search = search;
+        search.AllowRebirths(request.Rebirth);
+        screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
+        await Task.Delay(request.Listen, time, cancellationToken);
+        return search;
     }
 
     private void Search(SensorSearch search, Action<AgentConfiguration> changed)

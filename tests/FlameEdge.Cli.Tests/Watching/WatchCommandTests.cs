@@ -1,5 +1,4 @@
 using System.Text;
-using FlameEdge.Channels;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
@@ -68,25 +67,23 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task It_takes_another_name_if_a_gateway_with_its_host_name_has_started_during_the_search()
+    public async Task It_takes_neither_the_name_nor_the_devices_of_a_gateway_that_has_started_during_its_search()
     {
+        using var beside = new TemporaryFolder();
         await using var broker = await EmbeddedBroker.StartAsync(new());
-        var name = GatewayName.Choose(given: null, Environment.MachineName, new Dictionary<string, bool>());
-        await using var other = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new(name));
-        var birth = $$"""
-            { "agent": "{{name}}", "incarnation": 1, "version": "test", "limits": {},
-              "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 } }
-            """;
+        await using var session = await Gateway.VisitAsync(new() { Broker = broker.Uri }, TimeProvider.System, CancellationToken.None);
+        await using var sensors = new BackgroundLoop(token => SendAsync(session, token));
 
         // The pause keeps the search open until the other gateway is there.
-        await using var watch = Start("watch --listen 10s --port 0 --broker " + broker.Uri.OriginalString);
-        await watch.SaidAsync("Listening for sensors");
-        watch.Signal("STOP");
-        await other.Bulletin.PostAsync(BulletinTopic.OfFleet(new(name), BulletinKind.Birth), Encoding.UTF8.GetBytes(birth), default);
-        watch.Signal("CONT");
+        await using var late = Start($"watch --listen 10s --port 0 --broker {broker.Uri.OriginalString}");
+        await late.SaidAsync("Listening for sensors");
+        late.Signal("STOP");
+        await using var early = Start($"watch 'hall/oven-1/#' --listen 2s --port 0 --broker {broker.Uri.OriginalString}", beside.Path);
+        await UntilListedAsync("oven-1", beside.Path);
+        late.Signal("CONT");
 
-        Assert.EndsWith("-2.", await watch.SaidAsync("The agent's name is "), StringComparison.Ordinal);
-        Assert.Contains("-2\"", await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]), StringComparison.Ordinal);
+        Assert.EndsWith("-2.", await late.SaidAsync("The agent's name is "), StringComparison.Ordinal);
+        Assert.Contains("oven-1 (watched by", await late.SaidAsync("Left out"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,18 +109,22 @@ public sealed class WatchCommandTests : IDisposable
         Assert.DoesNotContain("secret", outcome.Error, StringComparison.Ordinal);
     }
 
-    private RunningProgram Start(string arguments) =>
+    private RunningProgram Start(string arguments, string? folder = null) =>
         RunningProgram.Start(
             "/bin/sh",
-            ["-c", $"cd '{_folder.Path}' && exec dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' {arguments}"],
+            [
+                "-c",
+                $"cd \"$0\" && exec dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' {arguments}",
+                folder ?? _folder.Path,
+            ],
             RunningProgram.CompileQuickly
         );
 
     // Through the settings that watch has written for later commands.
-    private Task UntilListedAsync(string device) =>
+    private Task UntilListedAsync(string device, string? folder = null) =>
         Eventually.HoldsAsync(async () =>
         {
-            var listed = await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"]);
+            var listed = await Outcome.OfAsync("live", "--list", "--config", Path.Combine(folder ?? _folder.Path, "flame-edge.json"));
             return listed.Output.Contains(device, StringComparison.Ordinal);
         });
 
