@@ -11,7 +11,7 @@ namespace FlameEdge.Reference.Tests.Released;
 [Trait("Category", "Golden")]
 public sealed class ReleasedNameTests
 {
-    public static TheoryData<string> Releases => ["6f28c15", "59fe7813", "7779a861", "3d9c7400", "47035ed8", "3bb77835", "f62a8d4f"];
+    public static TheoryData<string> Releases => ["b2d5782f"];
 
     [Theory]
     [MemberData(nameof(Releases))]

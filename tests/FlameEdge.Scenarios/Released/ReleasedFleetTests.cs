@@ -15,6 +15,7 @@ public sealed class ReleasedFleetTests
     [Theory]
     [InlineData("3bb77835", "2027-01-02T15:31:00Z", "19fc125d9685", "1d75eda8278d", "2027-01-03T15:28:30Z", "6def3230e3f8")]
     [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "be7ee114775c", "37621752d319", "2027-01-04T17:28:51Z", "8547291f2bfd")]
+    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "8679647b799d", "74ced402b5a1", "2027-01-05T22:46:41Z", "821130d9643f")]
     public async Task A_fleet_keeps_its_models_and_camera_rows_and_resumes_its_own_loop(
         string release,
         string now,
@@ -55,16 +56,18 @@ public sealed class ReleasedFleetTests
         Assert.Equal("22", (await File.ReadAllLinesAsync(folder["count.py.log"]))[0]);
     }
 
-    [Fact]
-    public async Task A_controller_of_f62a8d4f_keeps_the_three_versions_of_a_reverted_job()
+    [Theory]
+    [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "a0ca97f410b2", "2027-02-02T17:30:36Z")]
+    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "ff5d2693c690", "2027-02-03T22:47:30Z")]
+    public async Task A_controller_keeps_the_three_versions_of_a_reverted_job(string release, string now, string generation, string nextRun)
     {
-        using var folder = ReleasedFolder.Unpack("f62a8d4f/fleet");
-        await using var fleet = await ReleasedFleet.StartAsync(new(2027, 1, 3, 17, 33, 0, TimeSpan.Zero));
+        using var folder = ReleasedFolder.Unpack($"{release}/fleet");
+        await using var fleet = await ReleasedFleet.StartAsync(DateTimeOffset.Parse(now, CultureInfo.InvariantCulture));
         var versions = await File.ReadAllLinesAsync(folder["versions.txt"]);
 
         fleet.Start("controller", "--state", folder["controller"]);
 
-        await fleet.HearAsync("job/months/controller/state", "'generation':'a0ca97f410b2'", "'nextRun':'2027-02-02T17:30:36Z'");
+        await fleet.HearAsync("job/months/controller/state", $"'generation':'{generation}'", $"'nextRun':'{nextRun}'");
         var shown = await fleet.RunAsync("job", "show", "months", "--timeout", "120");
         var listed = shown
             .Split('\n', StringSplitOptions.TrimEntries)
@@ -91,50 +94,37 @@ public sealed class ReleasedFleetTests
         await fleet.HearAsync("job/months/controller/state", "'name':'months@f904d6ec','state':'current'");
     }
 
-    [Fact]
-    public async Task Gateways_of_f62a8d4f_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
+    [Theory]
+    [InlineData("3bb77835", "2027-01-02T15:34:00Z", "cbc7377fd880", 19, 20, "15:31:12", "15:31:13", "2027-01-02T23:31:15Z")]
+    [InlineData("f62a8d4f", "2027-01-03T17:40:00Z", "ed77b8c4ba66", 21, 22, "17:38:04", "17:38:04", "2027-01-04T01:38:05Z")]
+    [InlineData("b2d5782f", "2027-01-04T22:53:00Z", "97f3f61239c7", 19, 20, "22:51:10", "22:51:11", "2027-01-05T06:51:12Z")]
+    public async Task Gateways_keep_their_job_rows_incident_place_unit_journal_and_waiting_message(
+        string release,
+        string now,
+        string generation,
+        int ok,
+        int bearing,
+        string began,
+        string acknowledged,
+        string paused
+    )
     {
-        using var folder = ReleasedFolder.Unpack("f62a8d4f/watch");
+        var day = now[..10];
+        var since = $"{day}T{began}Z";
+        var incident = $"i{DateTimeOffset.Parse(since, CultureInfo.InvariantCulture).ToUnixTimeSeconds()}";
+        using var folder = ReleasedFolder.Unpack($"{release}/watch");
         await using var webhook = new WebhookServer();
-        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2027, 1, 3, 17, 40, 0, TimeSpan.Zero));
+        await using var fleet = await StartGatewaysAsync(folder, webhook, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture));
 
-        await fleet.HearAsync("job/mill/controller/state", "'generation':'ed77b8c4ba66'", "'isLive':true", "'workers':{'running':2}");
-        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':21,'bearing':22}");
-        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'acknowledged':'2027-01-03T17:38:04Z'");
-        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798997884','since':'2027-01-03T17:38:04Z'", "late-shift");
+        await fleet.HearAsync("job/mill/controller/state", $"'generation':'{generation}'", "'isLive':true", "'workers':{'running':2}");
+        await fleet.HearAsync("fleet/gw-1/birth", $"'rows':{{'ok':{ok},'bearing':{bearing}}}");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", $"'acknowledged':'{day}T{acknowledged}Z'");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", $"'incident':{{'id':'{incident}','since':'{since}'", "late-shift");
         await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "Hall 7", "temp above 90", "Spare bearing is ordered");
-        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2027-01-04T01:38:05Z'");
+        await fleet.HearAsync("live/gw-1/mill/mill-1/state", $"'paused':'{paused}'");
         await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
         Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
-        Assert.Equal(
-            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
-            await JournalAsync(fleet, "2027-01-03", "17:40")
-        );
-        await Eventually.RepeatAsync(
-            () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
-            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
-        );
-    }
-
-    [Fact]
-    public async Task Gateways_of_3bb77835_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
-    {
-        using var folder = ReleasedFolder.Unpack("3bb77835/watch");
-        await using var webhook = new WebhookServer();
-        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2027, 1, 2, 15, 34, 0, TimeSpan.Zero));
-
-        await fleet.HearAsync("job/mill/controller/state", "'generation':'cbc7377fd880'", "'isLive':true", "'workers':{'running':2}");
-        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':19,'bearing':20}");
-        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'acknowledged':'2027-01-02T15:31:13Z'");
-        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798903872','since':'2027-01-02T15:31:12Z'", "late-shift");
-        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "Hall 7", "temp above 90", "Spare bearing is ordered");
-        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2027-01-02T23:31:15Z'");
-        await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
-        Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
-        Assert.Equal(
-            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
-            await JournalAsync(fleet, "2027-01-02", "15:34")
-        );
+        Assert.Equal(["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"], await JournalAsync(fleet, day, now[11..16]));
         await Eventually.RepeatAsync(
             () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
             fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
