@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 
 // Programs read and show broker addresses.
-[assembly: InternalsVisibleTo("FlameEdge.Sdk")]
+[assembly: InternalsVisibleTo("FlameEdge")]
 [assembly: InternalsVisibleTo("flame-edge-agent")]
 [assembly: InternalsVisibleTo("flame-edge-view")]
 [assembly: InternalsVisibleTo("flame-edge")]

@@ -4,8 +4,8 @@
 product_paths=(src firmware-profiles 'Directory.*' global.json pack ':!*.md')
 
 # A simulation has no broker, no engine and no program. Its test project borrows files from those of the core.
-simulation_paths=("${product_paths[@]}" ':!src/FlameEdge.'{Mqtt,Onnx,Torch,Sdk,Agent,Agent.Torch,Cli,View,Tool,Templates}
-  tests/FlameEdge.{Testing,{Data,Federated,Collaborative,Live,Control}.Tests} ':(glob)tests/*.*')
+simulation_paths=("${product_paths[@]}" ':!src/FlameEdge/' ':!src/FlameEdge.'{Mqtt,Onnx,Torch,Agent,Agent.Torch,Cli,View,Tool,Templates}
+  tests/FlameEdge.{Testing,{Data,Telemetry,Federated,Collaborative,Live,Control}.Tests} ':(glob)tests/*.*')
 
 # hash_paths PATHSPEC…: the same files give the same hash, whether or not they are committed.
 # A copy of Git's index spares reading the unchanged ones.
@@ -40,13 +40,13 @@ hash_code_of() {
   local programs=("${product_paths[@]}" brokers samples flame-edge tests/{FlameEdge.Testing,python,same-bits,tools} ':(glob)tests/*.*')
   case $1 in
     fleet-faults* | fleet-month | fleet-upkeep | live-pumps | live-weeks | live-year | many-runs | retained-faults)
-      hash_paths "${simulation_paths[@]}" tests/FlameEdge.Tests samples
+      hash_paths "${simulation_paths[@]}" tests/FlameEdge.Core.Tests samples
       ;;
     *-kills* | kill-* | cluster-* | canoe-released | takeovers)
       hash_paths "${programs[@]}" tests/FlameEdge.{Scenarios,WatchedAgent}
       ;;
     docs | microcontroller) hash_paths "${programs[@]}" tests/FlameEdge.Cli.Tests ;;
-    service-figures) hash_paths "${programs[@]}" tests/FlameEdge.{Data,Live}.Tests ;;
+    service-figures) hash_paths "${programs[@]}" tests/FlameEdge.{Data,Telemetry,Live}.Tests ;;
     cameras | certificates | config-released | dashboard | fleet-storm | halls | lines-released | live-restarts | live-vibration | \
       operator-steps | own-loops | same-bits | service-* | sites-released | stock-networks | windows | workbook-memory)
       hash_paths "${programs[@]}"

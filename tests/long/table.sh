@@ -116,9 +116,9 @@ drawn_lines() {
 # ./test all has fixed seeds. Here each day has others by default. Takes about half an hour.
 # A failure prints its seed and events.
 fleet_faults() {
-  build tests/FlameEdge.Tests
+  build tests/FlameEdge.Core.Tests
   export FLAMEEDGE_SEED=${1:-$(date -u +1%j000)} FLAMEEDGE_SEEDS=${2:-1000}
-  run_explicit Tests -trait long=fleet-faults -showLiveOutput
+  run_explicit Core.Tests -trait long=fleet-faults -showLiveOutput
 }
 
 # ./test long fleet-faults-300 [FIRST_SEED]
@@ -129,29 +129,29 @@ fleet_faults_300() {
 # ./test long fleet-upkeep [FIRST_SEED [COUNT]]
 # ./test all has fixed seeds. Here each day has others by default. A failure prints its seed and events.
 fleet_upkeep() {
-  build tests/FlameEdge.Tests
+  build tests/FlameEdge.Core.Tests
   export FLAMEEDGE_SEED=${1:-$(date -u +1%j000)} FLAMEEDGE_SEEDS=${2:-300}
-  run_explicit Tests -trait long=fleet-upkeep -showLiveOutput
+  run_explicit Core.Tests -trait long=fleet-upkeep -showLiveOutput
 }
 
 # ./test long retained-faults
 retained_faults() {
-  build tests/FlameEdge.Tests
-  run_explicit Tests -trait long=retained-faults
+  build tests/FlameEdge.Core.Tests
+  run_explicit Core.Tests -trait long=retained-faults
 }
 
 # ./test long many-runs
 many_runs() {
-  build tests/FlameEdge.Tests
-  run_explicit Tests -trait long=many-runs -showLiveOutput
+  build tests/FlameEdge.Core.Tests
+  run_explicit Core.Tests -trait long=many-runs -showLiveOutput
 }
 
 # ./test long fleet-month
 # Real agents and a real controller run on a virtual clock. ./test all has the same events within two days. Takes about ten minutes.
 # Fails if a round lacks its quorum, if the job's state does not show an absence within a minute, or if the job does not complete.
 fleet_month() {
-  build tests/FlameEdge.Tests
-  run_explicit Tests -trait long=month
+  build tests/FlameEdge.Core.Tests
+  run_explicit Core.Tests -trait long=month
 }
 
 # ./test long live-pumps [FIRST_SEED [COUNT]]
@@ -159,8 +159,8 @@ fleet_month() {
 # Fails if an alarm is false, or does not come within 45 s.
 live_pumps() {
   [[ $# -le 2 && "${1:-1} ${2:-200}" =~ ^[0-9]+\ [1-9][0-9]*$ ]] || usage
-  build tests/FlameEdge.Tests
-  FLAMEEDGE_SEED=${1:-1} FLAMEEDGE_SEEDS=${2:-200} run_explicit Tests -trait long=live-pumps -showLiveOutput
+  build tests/FlameEdge.Core.Tests
+  FLAMEEDGE_SEED=${1:-1} FLAMEEDGE_SEEDS=${2:-200} run_explicit Core.Tests -trait long=live-pumps -showLiveOutput
 }
 
 # ./test long live-weeks
@@ -177,8 +177,8 @@ live_weeks() {
 # Also fails if a site exceeds a fixed ceiling, or is worse than alone by more than 0.01.
 live_year() {
   [[ $# -le 2 && "${1:-10} ${2:-1}" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] || usage
-  build tests/FlameEdge.Tests
-  LIVE_YEAR_SITES=${1:-10} LIVE_YEAR_SEEDS=${2:-1} run_explicit Tests -trait long=live-year -showLiveOutput
+  build tests/FlameEdge.Core.Tests
+  LIVE_YEAR_SITES=${1:-10} LIVE_YEAR_SEEDS=${2:-1} run_explicit Core.Tests -trait long=live-year -showLiveOutput
 }
 
 # ./test long microcontroller

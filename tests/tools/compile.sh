@@ -50,7 +50,7 @@ precompile() {
     references+=(-r "$(dotnet --list-runtimes | sed -n "s|^$runtime \(10\.[^ ]*\) \[\(.*\)\]|\2/\1|p" | tail -1)/*.dll")
   done
   mkdir -p "$compiled"
-  for file in "$plain"/{FlameEdge,FlameEdge.{Base,Data,Federated,Collaborative,Live,Control,Mqtt,LiteDb,Onnx,Sdk},flame-edge*}.dll \
+  for file in "$plain"/{FlameEdge,FlameEdge.{Core,Base,Data,Telemetry,Federated,Collaborative,Live,Control,Mqtt,LiteDb,Onnx},flame-edge*}.dll \
     "$plain"/{LiteDB,MQTTnet*,Polly.Core,System.CommandLine,YamlDotNet,Microsoft.ML.OnnxRuntime,Google.Protobuf}.dll \
     "$plain"/{ScottPlot,Spectre.Console,xunit.v3.{assert,common,core,runner.common}}.dll; do
     "$compiler" -O --instruction-set native "${references[@]}" -o "$compiled/${file##*/}" "$file" >"$compiled/log" || cat "$compiled/log"

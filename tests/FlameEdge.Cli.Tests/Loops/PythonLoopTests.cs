@@ -11,7 +11,7 @@ public sealed class PythonLoopTests : Tool
         + "channels: [{ name: up, pair: [t, hall], groupBy: [n, s] }, { name: halls, pair: [hall, top] }] }";
     private const string Ring = "{ roles: [{ name: t, isDataConsumer: true }], channels: [{ name: ring, pair: [t, t] }] }";
 
-    private static readonly string s_module = Path.Combine(SharedData.RepositoryRoot, "src", "FlameEdge.Sdk", "Trainers");
+    private static readonly string s_module = Path.Combine(SharedData.RepositoryRoot, "src", "FlameEdge", "Trainers");
 
     private string Out => Path.Combine(Folder, "out");
 

@@ -20,10 +20,10 @@ internal static unsafe class Instrumentation
     private static readonly string[] s_assemblies =
     [
         .. CoreAssemblies.Parts.Select(static part => $"{part}.dll"),
-        "FlameEdge.dll",
+        "FlameEdge.Core.dll",
         "FlameEdge.Mqtt.dll",
         "FlameEdge.Onnx.dll",
-        "FlameEdge.Sdk.dll",
+        "FlameEdge.dll",
         .. Directory.EnumerateFiles(AppContext.BaseDirectory, $"{Decoders}*.dll").Select(static path => Path.GetFileName(path)),
     ];
 

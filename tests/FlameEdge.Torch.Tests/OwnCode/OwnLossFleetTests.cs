@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Sdk.Tests.Hosting;
+using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using Microsoft.Extensions.DependencyInjection;

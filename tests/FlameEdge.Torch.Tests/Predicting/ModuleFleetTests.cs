@@ -2,7 +2,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
-using FlameEdge.Sdk.Tests.Hosting;
+using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static FlameEdge.Torch.Tests.Predicting.Presses;

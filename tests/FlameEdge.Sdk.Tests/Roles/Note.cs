@@ -1,3 +1,0 @@
-namespace FlameEdge.Sdk.Tests.Roles;
-
-internal sealed record Note(string Text);

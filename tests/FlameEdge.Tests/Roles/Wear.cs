@@ -1,0 +1,3 @@
+namespace FlameEdge.Tests.Roles;
+
+internal sealed record Wear(int Level);
