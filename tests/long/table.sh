@@ -204,8 +204,8 @@ packages() {
 reaction_times() {
   local project
   build FlameEdge.sln
-  for project in Sdk LiteDb View Cli; do
-    FLAMEEDGE_TIMED=1 run_tests "$project.Tests" -trait long=reaction-times || return
+  for project in {,LiteDb.,View.,Cli.}Tests; do
+    FLAMEEDGE_TIMED=1 run_tests "$project" -trait long=reaction-times || return
   done
 }
 
