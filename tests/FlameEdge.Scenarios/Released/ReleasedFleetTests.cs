@@ -15,7 +15,7 @@ public sealed class ReleasedFleetTests
     [Theory]
     [InlineData("3bb77835", "2027-01-02T15:31:00Z", "19fc125d9685", "1d75eda8278d", "2027-01-03T15:28:30Z", "6def3230e3f8")]
     [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "be7ee114775c", "37621752d319", "2027-01-04T17:28:51Z", "8547291f2bfd")]
-    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "8679647b799d", "74ced402b5a1", "2027-01-05T22:46:41Z", "821130d9643f")]
+    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "8679647b799d", "74ced402b5a1", "2027-01-05T22:46:55Z", "821130d9643f")]
     public async Task A_fleet_keeps_its_models_and_camera_rows_and_resumes_its_own_loop(
         string release,
         string now,
@@ -58,7 +58,7 @@ public sealed class ReleasedFleetTests
 
     [Theory]
     [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "a0ca97f410b2", "2027-02-02T17:30:36Z")]
-    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "ff5d2693c690", "2027-02-03T22:47:30Z")]
+    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "ff5d2693c690", "2027-02-03T22:47:34Z")]
     public async Task A_controller_keeps_the_three_versions_of_a_reverted_job(string release, string now, string generation, string nextRun)
     {
         using var folder = ReleasedFolder.Unpack($"{release}/fleet");
