@@ -28,6 +28,7 @@ public class ContentTests(PackedFolder packed)
                 "FlameEdge.Live",
                 "FlameEdge.Mqtt",
                 "FlameEdge.Onnx",
+                "FlameEdge.Telemetry",
                 "FlameEdge.Templates",
                 "FlameEdge.Tool",
                 "FlameEdge.Tool.linux-arm64",
@@ -67,7 +68,7 @@ public class ContentTests(PackedFolder packed)
     [InlineData("FlameEdge.Base", "Polly.Core", "8.4.2")]
     [InlineData("FlameEdge.Base", "System.IO.Hashing", "10.0.0")]
     [InlineData("FlameEdge.Base", "System.Numerics.Tensors", "10.0.0")]
-    [InlineData("FlameEdge.Data", "System.Formats.Cbor", "10.0.12")]
+    [InlineData("FlameEdge.Telemetry", "System.Formats.Cbor", "10.0.12")]
     [InlineData("FlameEdge", "YamlDotNet", "16.3.0")]
     public void A_program_may_keep_its_version_of_a_common_library(string id, string library, string version) =>
         Assert.Equal(version, packed.NeededVersion(id, library));

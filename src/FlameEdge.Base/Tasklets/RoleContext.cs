@@ -50,8 +50,8 @@ public sealed record RoleContext
     /// <summary>Writes a line for the people at this machine. Unlike a line for the observer, it is never published.</summary>
     internal Action<string> LogLocally { get; init; } = static _ => { };
 
-    /// <summary>Datasets that can be learned from while they are collected; null if this process collects none.</summary>
-    internal IFollowedDatasets? Followed { get; init; }
+    /// <summary>The datasets that this process reads or collects; null if it only has <see cref="LoadAsync"/>.</summary>
+    internal IDescribedDatasets? Datasets { get; init; }
 
     /// <summary>The models that the trainers of a simulation share; null in a run that stores its updates.</summary>
     internal SharedModels? Simulation { get; init; }

@@ -313,7 +313,7 @@ public sealed class JobRunner(JobSetup setup)
             Compute = compute,
             LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
             LoadRowsAsync = _data.LoadAsync,
-            Followed = setup.Datasets as IFollowedDatasets,
+            Datasets = setup.Datasets,
             HasAllData = setup.Workers is null || setup.Workers.Count == setup.Plan.Workers.Count,
             Description = _data.Description,
             Reports = () => _data.Reports,

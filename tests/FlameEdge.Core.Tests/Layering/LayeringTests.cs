@@ -59,7 +59,7 @@ public partial class LayeringTests
         ["Models/DescribedRows.cs"] = "Models.Description",
         ["Models/Description/NumberLabel.cs"] = "Models",
         ["Models/IDescribedDatasets.cs"] = "Models.Description",
-        ["Tasklets/SiteClass.cs"] = "Telemetry",
+        ["Rounds/SiteClass.cs"] = "Telemetry",
         ["Telemetry/Collecting/TelemetryCollector.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryDatasets.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryStatus.cs"] = "Hosting.Telemetry",

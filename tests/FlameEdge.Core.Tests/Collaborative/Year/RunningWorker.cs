@@ -2,7 +2,6 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Hosting;
 using FlameEdge.Tasklets;
-using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -13,7 +12,7 @@ namespace FlameEdge.Tests.Collaborative.Year;
 /// <param name="fleet">What all have in common.</param>
 /// <param name="worker">Its place in the job.</param>
 /// <param name="followed">The data that it learns from; null for a directory.</param>
-internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFollowedDatasets? followed)
+internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, WatchedMachine? machine)
 {
     private readonly Dictionary<ChannelName, IChannel> _channels = [];
     private CancellationTokenSource _stopping = new();
@@ -65,7 +64,7 @@ internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFol
             Training = fleet.Plan.Job.TrainingOf(worker.Role),
             Compute = fleet.Compute,
             LoadAsync = static (dataset, _) => throw new InvalidOperationException($"{dataset} has no rows"),
-            Followed = followed,
+            Datasets = machine,
             Description = SimulatedYear.Description,
             State = Disk,
             Time = fleet.Clock,

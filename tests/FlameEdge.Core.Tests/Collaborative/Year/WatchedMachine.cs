@@ -1,11 +1,12 @@
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Year;
 
 /// <summary>A machine, the site that learns from it, and people who say up to two days later what it did.</summary>
-internal sealed class WatchedMachine(Climate climate, ulong seed, int number, int firstWindow) : IFollowedDatasets
+internal sealed class WatchedMachine(Climate climate, ulong seed, int number, int firstWindow) : IFollowedDatasets, IDescribedDatasets
 {
     // As many labelled windows from before fill a site's bounded stores: from then on growth is a leak.
     private const int Past = 8192;
@@ -131,4 +132,13 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
             _learner!.Learn(Device, window, Climate.Classes[_machine.Doing]); // Only told while it follows.
         }
     }
+
+    // A live site only follows its dataset.
+    Task<DataReport?> IDescribedDatasets.SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+    Task<DescribedRows> IDescribedDatasets.LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    Task<DataDescription> IDescribedDatasets.CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 }

@@ -6,7 +6,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Tests.Models.Description;
+namespace FlameEdge.Tests.Data.Description;
 
 public sealed class ExactMomentsTests
 {

@@ -6,7 +6,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Description;
+namespace FlameEdge.Tests.Data.Description;
 
 public sealed class PooledScaleTests : TemporaryFiles
 {
