@@ -1,5 +1,6 @@
 using BenchmarkDotNet.Attributes;
 using FlameEdge.Cli;
+using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Flame;
@@ -41,7 +42,7 @@ public class TopologyBenchmarks
     public int Read_the_folder() => Read().Datasets.Count;
 
     [Benchmark]
-    public int Read_and_expand() => JobFile.Read(_folder, [], null).Plan!.Workers.Count;
+    public int Read_and_expand() => new JobSource(YamlSpecReader.Read).Read(_folder, [], null).Plan!.Workers.Count;
 
     [Benchmark]
     public Task<int> Topology_expand_as_JSON() =>

@@ -32,7 +32,8 @@ public sealed class SharedRabbitMq : IAsyncLifetime, ICollectionFixture<SharedRa
             Broker = new Uri($"http://127.0.0.1:{Node!.ManagementPort}"),
             PasswordFile = Identities["password"],
         }; // Started before any test.
-        return await RabbitMqManagement.ApplyAsync(options, "guest", rules, CancellationToken.None);
+        await using var store = RabbitMqStore.Connect(options, "guest");
+        return await store.GiveAsync(rules.Users, CancellationToken.None);
     }
 
     /// <summary>The node's rights, as its administrator has them; after <see cref="ApplyAsync"/>, which writes the password.</summary>

@@ -12,7 +12,7 @@ public class ContentTests(PackedFolder packed)
     private static readonly Guid s_embeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
 
     [Fact]
-    public void There_is_a_package_for_each_purpose_and_for_each_former_name() =>
+    public void There_is_a_package_for_each_purpose() =>
         Assert.Equal(
             [
                 "FlameEdge",
@@ -36,8 +36,6 @@ public class ContentTests(PackedFolder packed)
                 "FlameEdge.Tool.osx-arm64",
                 "FlameEdge.Tool.win-x64",
                 "FlameEdge.Torch",
-                "flame-edge",
-                "flame-edge-agent",
             ],
             packed.Ids
         );
@@ -74,8 +72,16 @@ public class ContentTests(PackedFolder packed)
         Assert.Equal(version, packed.NeededVersion(id, library));
 
     [Fact]
-    public void The_core_brings_each_part_at_exactly_its_own_version() =>
-        Assert.All(CoreAssemblies.Parts, part => Assert.Equal($"[{packed.Version}]", packed.NeededVersion("FlameEdge.Core", part)));
+    public void Our_packages_need_each_other_at_exactly_their_own_version()
+    {
+        var versions =
+            from id in packed.Libraries
+            from dependency in packed.Manifest(id).Descendants("dependency")
+            where packed.Ids.Contains(dependency.Attribute("id")?.Value)
+            select dependency.Attribute("version")?.Value;
+
+        Assert.Equal([$"[{packed.Version}]"], versions.Distinct());
+    }
 
     [Theory]
     [InlineData("FlameEdge.LiteDb")]
@@ -83,14 +89,7 @@ public class ContentTests(PackedFolder packed)
     [InlineData("FlameEdge.Onnx")]
     [InlineData("FlameEdge.Torch")]
     public void An_adapter_brings_the_whole_core(string adapter) =>
-        Assert.Equal(packed.Version, packed.NeededVersion(adapter, "FlameEdge.Core"));
-
-    [Fact]
-    public void A_former_name_brings_the_new_one()
-    {
-        Assert.Equal("FlameEdge.Cli", packed.Manifest("flame-edge").Descendants("dependency").Single().Attribute("id")?.Value);
-        Assert.Equal("FlameEdge.Agent", packed.Manifest("flame-edge-agent").Descendants("dependency").Single().Attribute("id")?.Value);
-    }
+        Assert.NotNull(packed.NeededVersion(adapter, "FlameEdge.Core"));
 
     [Fact]
     public void Symbols_hold_every_source_and_no_file_knows_the_build_machine()

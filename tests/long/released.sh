@@ -121,22 +121,6 @@ config_released() {
   done
 }
 
-# ./test long released-surface COMMIT [BASE]
-# Writes a list for each assembly into tests/FlameEdge.Reference.Tests/Released/COMMIT. Commit them once, and never edit them.
-# BASE is a checkout of COMMIT in which all of src is built. Without it, that commit is built.
-released_surface() {
-  local base=$builds/${1:-}
-  [[ $# -le 2 && ${1:-} =~ ^[0-9a-f]{7,40}$ ]] || usage
-  if [ -n "${2:-}" ]; then
-    base=$(realpath "$2") || exit 1
-  else
-    use_release "$1"
-    build "$base/FlameEdge.sln" "${release_options[@]}" -p:SourceRevisionId="$(git rev-parse "$1")"
-  fi
-  build tests/FlameEdge.Reference.Tests
-  FLAMEEDGE_RELEASE=$1 FLAMEEDGE_RELEASED_BUILD=$base run_explicit Reference.Tests -trait long=released-surface
-}
-
 # ./test long released-state BASE [JOB]
 # Kills each job of tests/FlameEdge.Cli.Tests/Released in its third round, and keeps its state beside it. JOB names one folder.
 # model.parameters is what the same version ends with when it resumes, and runtime.txt names what it trained on.

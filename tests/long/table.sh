@@ -90,7 +90,6 @@ tree-figures        learning   measurement  Boosted trees with their defaults on
 uneven-figures      learning   measurement  Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
 view-figures        table      measurement  What the page of flame-edge view costs a browser with 1 000 devices
 released-state      released   tool         Makes the killed runs of a released version, which ReleasedStateTests resumes
-released-surface    released   tool         Lists the public members of a release, which ReleasedSurfaceTests checks
 released-telemetry  released   tool         Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
 view-pictures       live       tool         Takes the pictures of docs/view.md
 '

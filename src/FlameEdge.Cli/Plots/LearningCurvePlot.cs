@@ -16,16 +16,6 @@ public static class LearningCurvePlot
     /// <summary>Height of the picture in pixels.</summary>
     public const int Height = 600;
 
-    /// <summary>Writes the picture for values without an upper limit, and replaces an existing file.</summary>
-    /// <remarks>Programs that were compiled against the first release call this form.</remarks>
-    public static void Write(
-        string path,
-        string title,
-        string yLabel,
-        IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series,
-        string xLabel
-    ) => Write(path, title, yLabel, series, xLabel, isShare: false);
-
     /// <summary>Writes the picture, and replaces an existing file.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
     /// <param name="title">The title above the picture.</param>

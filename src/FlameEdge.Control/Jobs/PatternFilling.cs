@@ -13,14 +13,6 @@ namespace FlameEdge.Control.Jobs;
 public static class PatternFilling
 {
     /// <summary>
-    /// The job with these datasets, each identified by its name alone. Null if its patterns match none, or the job is invalid with them.
-    /// </summary>
-    [Obsolete("Use the overload that takes agents: gateways may use the same name for data of their own.")]
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static JobSpec? Fill(JsonElement text, IReadOnlyList<DatasetOnBoard> onBoard) =>
-        JobText.Read(JobText.Fill(text, [.. onBoard.DistinctBy(dataset => dataset.Name).Select(JoinedDataset.Of)]), new());
-
-    /// <summary>
     /// The job with the datasets and labels that these agents have. Null if its patterns match none, or the job is invalid with them.
     /// </summary>
     public static JobSpec? Fill(JsonElement text, IEnumerable<AgentBirth> agents) => Read(text, [.. agents]).Reading.Job;

@@ -55,7 +55,7 @@ public sealed class DynamicSecurityTests : AccessContract
     public async Task Applying_the_same_rights_again_changes_nothing_and_fails_nowhere()
     {
         // Set before every test.
-        var report = await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", Rules, CancellationToken.None);
+        var report = await GiveRightsAsync(_broker!.Port);
 
         Assert.Empty(report);
     }
@@ -143,7 +143,7 @@ public sealed class DynamicSecurityTests : AccessContract
                 DynamicSecurity = (Plugin, file),
             }
         );
-        Assert.Empty(await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker.Port), "admin", Rules, CancellationToken.None));
+        Assert.Empty(await GiveRightsAsync(_broker.Port));
         return _broker.Port;
     }
 
