@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Significance;
 using FlameEdge.Topology;
@@ -6,8 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative;
 
 /// <summary>Turns a job's <c>canoe</c> section into settings. The job's own values override those of the preset.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CanoeTerms
+internal static class CanoeTerms
 {
     // A live site replays only recent rows of a class, because its data change with the seasons.
     private const int LiveReplayAmong = 40;

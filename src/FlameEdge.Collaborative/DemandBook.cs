@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
@@ -7,8 +6,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// Decides which classes a site asks for, and records the helpers that it tried (our design). A class is requested once in fifty batches,
 /// or at once from the next helper if help was rejected.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DemandBook(CanoeSettings settings, int classCount) : IRemembered
+internal sealed class DemandBook(CanoeSettings settings, int classCount) : IRemembered
 {
     /// <summary>A class with fewer stored rows than this counts as new.</summary>
     public const int KnownFrom = 12;

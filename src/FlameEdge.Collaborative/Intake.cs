@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -13,8 +12,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// Manages the specialists that a site receives: arrival, gate, hardening, use, second test, eviction, retirement and return (our design).
 /// </summary>
 /// <remarks>Installing is idempotent: a packet that came twice changes nothing.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Intake(
+internal sealed class Intake(
     SiteSetup setup,
     CanoeSettings settings,
     Ensemble ensemble,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -10,8 +9,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// The initial parameters of a site's network. If a helper began with the same ones, the hidden units of both networks correspond. The
 /// helper's deltas can then be applied (§4.7, our design).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Lineage
+internal sealed class Lineage
 {
     private const double MaxRise = 0.05;
     private readonly float[] _ancestor;

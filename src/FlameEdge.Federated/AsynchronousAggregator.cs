@@ -16,7 +16,7 @@ namespace FlameEdge.Federated;
 /// works with the same trainers as a synchronous job.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1</seealso>
-public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(context)
+internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
     private ChannelInbox? _inbox;
     private BufferSettings? _settings;

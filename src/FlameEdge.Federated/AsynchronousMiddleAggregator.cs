@@ -21,7 +21,7 @@ namespace FlameEdge.Federated;
 /// and <c>concurrency</c>. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1</seealso>
-public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggregator(context)
+internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggregator(context)
 {
     private const string Collection = "buffers";
 

@@ -15,7 +15,7 @@ namespace FlameEdge.Federated;
 /// An aggregator between two tiers. It forwards the model to its group, and sends the group's mean and sample count to the tier above. It
 /// needs no model library. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
 /// </summary>
-public sealed class MiddleAggregator(RoleContext context) : TierAggregator(context)
+internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(context)
 {
     // The group gets this share of the upper deadline. The rest is for the upload.
     private const double ShareOfDeadline = 0.8;

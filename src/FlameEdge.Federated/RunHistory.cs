@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.State;
 
 namespace FlameEdge.Federated;
 
 /// <summary>Reads from a process's state which runs it took part in.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RunHistory
+internal static class RunHistory
 {
     /// <summary>True if the state holds a committed round or an update. Deleting such a state would lose work.</summary>
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>

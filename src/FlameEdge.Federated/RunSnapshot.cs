@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
@@ -20,8 +19,7 @@ namespace FlameEdge.Federated;
 /// A top aggregator's last committed round as one piece of content, so that the run can continue elsewhere. It holds the checkpoint, the
 /// round records and the model.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RunSnapshot
+internal static class RunSnapshot
 {
     /// <summary>The size of the prefix that holds the length of the documents, little-endian.</summary>
     internal const int PrefixBytes = 4;

@@ -11,7 +11,7 @@ namespace FlameEdge.Federated;
 
 /// <summary>The top aggregator of a job with rounds. A round ends with its quorum, or at its deadline.</summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, server</seealso>
-public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(context)
+internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
     // After a restart the classes and the scale are known, so the aggregator need not wait long for an offline agent.
     private static readonly TimeSpan s_returning = TimeSpan.FromSeconds(10);

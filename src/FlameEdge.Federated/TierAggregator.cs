@@ -13,7 +13,7 @@ namespace FlameEdge.Federated;
 /// Derived classes define how updates are collected. It needs no model library. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch
 /// &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
 /// </summary>
-public abstract class TierAggregator : IRole
+internal abstract class TierAggregator : IRole
 {
     // The group gets this share of the time for the last model's score. The rest is for the upload.
     private const double ShareOfLastScore = 0.8;

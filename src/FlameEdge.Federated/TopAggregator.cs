@@ -25,7 +25,7 @@ namespace FlameEdge.Federated;
 /// It scores the model and stores a checkpoint after each round. Derived classes define what a round is. Steps: <c>initialize &gt;&gt;
 /// gather &gt;&gt; (aggregate &gt;&gt; evaluate &gt;&gt; commit)* &gt;&gt; finish</c>.
 /// </remarks>
-public abstract class TopAggregator : IRole
+internal abstract class TopAggregator : IRole
 {
     // Only the last model's score is left, so workers should not wait long for it.
     private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);

@@ -1,7 +1,7 @@
 namespace FlameEdge.Live;
 
 /// <summary>The class of one picture or clip. Each message that the agent can read gets one, in the order of arrival.</summary>
-public sealed record LiveClass
+internal sealed record LiveClass
 {
     /// <summary>The most probable class, at any confidence. Missing if the model has no answer.</summary>
     public string? Class { get; init; }

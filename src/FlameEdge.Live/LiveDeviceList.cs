@@ -3,7 +3,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Live;
 
 /// <summary>The devices that an agent reports. Programs need it on brokers that send no retained messages for wildcards.</summary>
-public sealed record LiveDeviceList
+internal sealed record LiveDeviceList
 {
     /// <summary>The devices as topics name them, by dataset.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyList<string>> Datasets { get; init; }

@@ -264,7 +264,7 @@ public sealed record LiveQuestion(
 }
 
 /// <summary>The model that names the classes of a dataset's devices, or predicts their measured values.</summary>
-public sealed record LiveModel
+internal sealed record LiveModel
 {
     private const int MaxClasses = 30;
     private const int LongestReason = 1000;
@@ -327,7 +327,7 @@ public sealed record LiveModel
 /// <summary>A newer model on trial. It takes over if it is no worse.</summary>
 /// <param name="Model">Name and version of the model.</param>
 /// <param name="Until">End of the trial.</param>
-public sealed record LiveTrial(string Model, DateTimeOffset Until)
+internal sealed record LiveTrial(string Model, DateTimeOffset Until)
 {
     /// <summary>Why the trial goes on after its end.</summary>
     public string? Waiting { get; init; }
@@ -339,7 +339,7 @@ public sealed record LiveTrial(string Model, DateTimeOffset Until)
 /// <param name="Of">Number of these windows.</param>
 /// <param name="From">Neighbours whose models it has.</param>
 /// <param name="BytesToday">Bytes that it has received from neighbours today.</param>
-public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnlyList<string> From, long BytesToday);
+internal sealed record LiveLearning(double Right, double Alone, long Of, IReadOnlyList<string> From, long BytesToday);
 
 /// <summary>JSON of the payloads, generated ahead of time.</summary>
 [JsonSourceGenerationOptions(
@@ -358,4 +358,4 @@ public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnly
 [JsonSerializable(typeof(LiveModel))]
 [JsonSerializable(typeof(LiveQuestion))]
 [JsonSerializable(typeof(LiveRefusal))]
-public sealed partial class LiveJson : JsonSerializerContext;
+internal sealed partial class LiveJson : JsonSerializerContext;

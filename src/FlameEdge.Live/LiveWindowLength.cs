@@ -1,7 +1,7 @@
 namespace FlameEdge.Live;
 
 /// <summary>How many samples make a window of a dataset.</summary>
-public sealed record LiveWindowLength
+internal sealed record LiveWindowLength
 {
     /// <summary>Number of samples.</summary>
     public int? Samples { get; init; }

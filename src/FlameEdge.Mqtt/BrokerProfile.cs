@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
@@ -8,8 +7,7 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>The limits and features of a broker, to which connections adapt.</summary>
 /// <remarks>For keys that the file omits, the broker is assumed to follow the MQTT standard.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BrokerProfile
+internal sealed record BrokerProfile
 {
     // A profile is written by a tool and read whole. A larger file is rejected.
     private const int LongestBytes = 64 * 1024;

@@ -5,7 +5,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>The channels of one agent, over an MQTT broker or directly between agents. All workers of an agent share its session.</summary>
 /// <param name="session">The agent's session.</param>
 /// <param name="isDirect">True for the backend <c>tcp</c>.</param>
-public sealed class MqttChannelBackend(MqttSession session, bool isDirect = false) : IChannelBackend, IIncarnationMemory
+internal sealed class MqttChannelBackend(MqttSession session, bool isDirect = false) : IChannelBackend, IIncarnationMemory
 {
     private readonly Lock _gate = new();
     private readonly List<MqttChannel> _opened = [];

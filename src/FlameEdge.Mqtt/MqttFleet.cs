@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>
 /// The channels of several agents in one process, for runs on one machine. Each agent connects when its first channel opens.
 /// </summary>
-public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFactory loggers) : IChannelBackend, IIncarnationMemory
+internal sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFactory loggers) : IChannelBackend, IIncarnationMemory
 {
     private readonly AsyncLock _gate = new();
     private readonly Dictionary<AgentId, AgentEnd> _agents = [];

@@ -22,7 +22,7 @@ namespace FlameEdge.Mqtt;
 /// stores no chunks for an offline agent. Both reconnect automatically. Retained messages are published again after every reconnect, and
 /// whenever another client overwrites them.
 /// </remarks>
-public sealed class MqttSession : IContact, IAsyncDisposable
+internal sealed class MqttSession : IContact, IAsyncDisposable
 {
     private readonly MqttOptions _options;
     private readonly TimeProvider _time;

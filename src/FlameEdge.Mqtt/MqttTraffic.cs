@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt;
 /// </summary>
 /// <param name="Sent">To the broker, in bytes.</param>
 /// <param name="Received">From the broker, in bytes.</param>
-public readonly record struct MqttTraffic(long Sent, long Received)
+internal readonly record struct MqttTraffic(long Sent, long Received)
 {
     /// <summary>The sum of sent and received bytes.</summary>
     public long Bytes => Sent + Received;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
@@ -19,8 +18,7 @@ namespace FlameEdge.Mqtt;
 /// homeassistant/device/{agent}/{dataset}_{device}/config, homeassistant/status
 /// </code>
 /// Names come from a plan that was checked; what arrives from the network is only compared and looked up.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TopicScheme
+internal sealed class TopicScheme
 {
     private const string Any = "+";
     private const string HomeAssistant = "homeassistant";
@@ -220,25 +218,20 @@ public sealed class TopicScheme
 }
 
 /// <summary>The parsed topic of a received message.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record ReceivedTopic;
+internal abstract record ReceivedTopic;
 
 /// <summary>A message between workers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DataTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker, string To) : ReceivedTopic;
+internal sealed record DataTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker, string To)
+    : ReceivedTopic;
 
 /// <summary>The presence of a worker on a channel.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HereTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker) : ReceivedTopic;
+internal sealed record HereTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker) : ReceivedTopic;
 
 /// <summary>An agent's heartbeat.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AliveTopic(AgentId Agent) : ReceivedTopic;
+internal sealed record AliveTopic(AgentId Agent) : ReceivedTopic;
 
 /// <summary>A message of a job or of the fleet.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NoticeTopic(BulletinTopic Topic) : ReceivedTopic;
+internal sealed record NoticeTopic(BulletinTopic Topic) : ReceivedTopic;
 
 /// <summary>A message about live data.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LiveDataTopic(LiveTopic Topic) : ReceivedTopic;
+internal sealed record LiveDataTopic(LiveTopic Topic) : ReceivedTopic;

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx;
 
 /// <summary>Merges an ONNX model and its external data file into one file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ModelInOneFile
+internal static class ModelInOneFile
 {
     /// <summary>
     /// Returns the model at <paramref name="path"/> with all its values embedded. A file without external data is returned unchanged.

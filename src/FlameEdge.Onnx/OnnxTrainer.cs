@@ -22,7 +22,7 @@ namespace FlameEdge.Onnx;
 /// Parameters lie in one contiguous buffer that the runtime reads and writes in place; training allocates nothing that grows with
 /// the model. The same seed, parameters, data and thread count give the same bits on the same machine.
 /// </remarks>
-public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection, ISummingTrainer, IOnnxNetwork
+internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGradientCorrection, ISummingTrainer, IOnnxNetwork
 {
     private const string LabelsName = "labels";
 

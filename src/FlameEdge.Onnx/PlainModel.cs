@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Graphs;
 using Google.Protobuf;
@@ -6,8 +5,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx;
 
 /// <summary>Makes a plain model for inference from an ONNX file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PlainModel
+internal static class PlainModel
 {
     /// <summary>
     /// Returns the model at <paramref name="path"/> in evaluation form: dropout is off, and normalizations use their stored statistics.

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Telemetry;
@@ -9,8 +8,7 @@ namespace FlameEdge.Models.Telemetry;
 /// <summary>The result of reading the section <c>telemetry</c>.</summary>
 /// <param name="Sources">The valid datasets.</param>
 /// <param name="Refused">The rejected datasets, each with its invalid key.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, IReadOnlyList<TelemetryRefusal> Refused)
+internal sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, IReadOnlyList<TelemetryRefusal> Refused)
 {
     /// <summary>The maximum number of datasets. Further ones are rejected.</summary>
     public const int MaximumCount = 32;
@@ -65,8 +63,7 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
 /// <summary>An invalid key in a dataset's settings.</summary>
 /// <param name="Key">Its path, such as <c>telemetry[0].window.samples</c>.</param>
 /// <param name="Why">What is wrong and what would be right.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TelemetryRefusal(string Key, string Why)
+internal sealed record TelemetryRefusal(string Key, string Why)
 {
     internal TelemetryRefusal(SpecProblem problem)
         : this(problem.Key, problem.Why) => Text = SettingsItem.TextOf(problem);

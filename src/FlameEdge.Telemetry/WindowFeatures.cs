@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Data;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
@@ -7,8 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Models.Telemetry;
 
 /// <summary>Computes the features of a window: a few numbers per field.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WindowFeatures
+internal static class WindowFeatures
 {
     /// <summary>
     /// The features that any window can have. Windows of at least 32 samples can also have <c>spectrum</c> and <c>envelope</c>. <c>std</c>

@@ -4,7 +4,7 @@ using FlameEdge.Torch.Predicting;
 namespace FlameEdge.Torch;
 
 /// <content>Lists a module's tensors for its model file.</content>
-public sealed partial class TorchTrainer : IModuleTrainer
+internal sealed partial class TorchTrainer : IModuleTrainer
 {
     /// <inheritdoc/>
     ModuleTensors IModuleTrainer.TensorsOf(string module, long maxBytes)

@@ -17,7 +17,7 @@ namespace FlameEdge.Torch;
 /// give the same bits on the same computer. To ensure this, your own modules and losses train one at a time, because torch has one random
 /// generator per process.
 /// </remarks>
-public sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradientCorrection, IRowLosses, ILayerInputs
+internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradientCorrection, IRowLosses, ILayerInputs
 {
     // A step leaves about a kilobyte of small objects. With a large processor cache, the garbage collector would let hundreds of megabytes
     // accumulate. Collecting generation 0 takes a fraction of a millisecond in FlameEdge's own programs. Others decide for themselves.

@@ -1,6 +1,6 @@
 using BenchmarkDotNet.Attributes;
-using FlameEdge.Cli;
 using FlameEdge.Agent.Reading;
+using FlameEdge.Cli;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Flame;

@@ -14,7 +14,7 @@ public abstract class TimedFiles : TemporaryFiles
 
     private int _files;
 
-    protected DatasetLoader Loader { get; } = new();
+    private protected DatasetLoader Loader { get; } = new();
 
     protected static string At(double minutes) => $"{new DateTime(2025, 5, 20).AddMinutes(minutes):yyyy-MM-dd HH:mm:ss}";
 
@@ -55,5 +55,5 @@ public abstract class TimedFiles : TemporaryFiles
         return DescriptionText.ReadDescription(DescriptionText.Write(DataDescription.Of([report])));
     }
 
-    protected static float[] OlderLevels(MeasuredFile file) => [.. file.Rows(0, file.Count).Numbers.Where((_, at) => at % 2 == 1)];
+    private protected static float[] OlderLevels(MeasuredFile file) => [.. file.Rows(0, file.Count).Numbers.Where((_, at) => at % 2 == 1)];
 }

@@ -14,7 +14,7 @@ public abstract class BrokerContract : ChannelContract
 {
     private protected BrokerBench World => (BrokerBench)Bench;
 
-    protected sealed override async ValueTask<IChannelBench> SetUpAsync() => new BrokerBench(await StartBrokerAsync());
+    private protected sealed override async ValueTask<IChannelBench> SetUpAsync() => new BrokerBench(await StartBrokerAsync());
 
     private protected abstract Task<ITestBroker> StartBrokerAsync();
 

@@ -7,6 +7,6 @@ namespace FlameEdge.Mqtt.Tests;
 [Trait("group", "broker")]
 public sealed class DirectChannelTests : ChannelContract
 {
-    protected override async ValueTask<IChannelBench> SetUpAsync() =>
+    private protected override async ValueTask<IChannelBench> SetUpAsync() =>
         new BrokerBench(await EmbeddedTestBroker.StartAsync(), isDirect: true);
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Tests;
 [Trait("group", "broker")]
 public sealed class MosquittoOldVersionTests : ChannelContract
 {
-    protected override async ValueTask<IChannelBench> SetUpAsync() =>
+    private protected override async ValueTask<IChannelBench> SetUpAsync() =>
         new BrokerBench(new MosquittoTestBroker(await Mosquitto.StartAsync())) { Configure = static options => options.Protocol = "3.1.1" };
 }
 
@@ -17,7 +17,7 @@ public sealed class MosquittoOldVersionTests : ChannelContract
 [Trait("group", "all")]
 public sealed class NatsChannelTests : ChannelContract
 {
-    protected override async ValueTask<IChannelBench> SetUpAsync() =>
+    private protected override async ValueTask<IChannelBench> SetUpAsync() =>
         new BrokerBench(new ProcessTestBroker(await NatsServer.StartAsync()))
         {
             Configure = static options => options.BrokerProfile = BrokerFolders.ProfileOf("nats"),
@@ -29,7 +29,7 @@ public sealed class NatsChannelTests : ChannelContract
 [Trait("group", "all")]
 public sealed class RabbitMqChannelTests(SharedRabbitMq rabbit) : ChannelContract
 {
-    protected override ValueTask<IChannelBench> SetUpAsync()
+    private protected override ValueTask<IChannelBench> SetUpAsync()
     {
         // A prefix of its own keeps a test from the retained messages of another.
         var prefix = $"t{Guid.NewGuid():n}"[..30];

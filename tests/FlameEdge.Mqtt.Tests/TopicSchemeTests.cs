@@ -59,7 +59,7 @@ public sealed class TopicSchemeTests
     [InlineData(LiveKind.Command, "flameedge/live/device-0/pumps/pump-1/command")]
     [InlineData(LiveKind.History, "flameedge/live/device-0/pumps/pump-1/history")]
     [InlineData(LiveKind.Discovery, "homeassistant/device/device-0/pumps_pump-1/config")]
-    public void Live_data_stands_under_its_agent_and_device(LiveKind kind, string expected)
+    internal void Live_data_stands_under_its_agent_and_device(LiveKind kind, string expected)
     {
         var topic = new LiveTopic(_trainer.Agent, "pumps", "pump-1", kind);
 

@@ -88,8 +88,7 @@ public class ContentTests(PackedFolder packed)
     [InlineData("FlameEdge.Mqtt")]
     [InlineData("FlameEdge.Onnx")]
     [InlineData("FlameEdge.Torch")]
-    public void An_adapter_brings_the_whole_core(string adapter) =>
-        Assert.NotNull(packed.NeededVersion(adapter, "FlameEdge.Core"));
+    public void An_adapter_brings_the_whole_core(string adapter) => Assert.NotNull(packed.NeededVersion(adapter, "FlameEdge.Core"));
 
     [Fact]
     public void Symbols_hold_every_source_and_no_file_knows_the_build_machine()

@@ -5,7 +5,7 @@ using Xunit;
 namespace FlameEdge.Testing;
 
 /// <summary>Waits for what a collector of telemetry reports.</summary>
-public static class CollectorWaits
+internal static class CollectorWaits
 {
     /// <summary>Waits until the figures of the first dataset fit, and returns them.</summary>
     public static Task<TelemetryStatus> UntilAsync(

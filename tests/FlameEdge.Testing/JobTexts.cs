@@ -6,7 +6,7 @@ using Xunit;
 namespace FlameEdge.Testing;
 
 /// <summary>Job files of the tests, as JSON texts, and the two ways to read one.</summary>
-public static class JobTexts
+internal static class JobTexts
 {
     /// <summary>Three tiers in two groups, everything written out.</summary>
     public const string ThreeTiers = """

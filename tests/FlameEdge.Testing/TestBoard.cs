@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Testing;
 
 /// <summary>Keeps what one monitor posts. Nobody writes to the monitor.</summary>
-public sealed class TestBoard : ILiveBoard
+internal sealed class TestBoard : ILiveBoard
 {
     /// <summary>The retained messages, by device and kind.</summary>
     public Dictionary<(string Level, LiveKind Kind), string> Retained { get; } = [];

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Testing;
 
 /// <summary>Sensors' messages for one reader. None is lost, also while nobody reads.</summary>
-public sealed class TestFeed : ITopicFeed
+internal sealed class TestFeed : ITopicFeed
 {
     private readonly Channel<TopicMessage> _messages = Channel.CreateUnbounded<TopicMessage>();
 

@@ -108,7 +108,9 @@ public sealed class FromCsvTests : IDisposable
                 + " "
                 + end
         );
-        var written = new FlameEdge.Agent.Reading.JobSource(Cli.Reading.YamlSpecReader.Read).Read(_folder["job.yaml"], [], programs: null).Plan!;
+        var written = new FlameEdge.Agent.Reading.JobSource(Cli.Reading.YamlSpecReader.Read)
+            .Read(_folder["job.yaml"], [], programs: null)
+            .Plan!;
 
         Assert.Equal(JobFingerprint.Of(written), JobFingerprint.Of(Expansion.Expand(made)));
         Assert.Equal((written.Job.Title, written.Job.Rounds.Count), (made.Title, made.Rounds.Count));

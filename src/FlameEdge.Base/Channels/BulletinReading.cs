@@ -3,7 +3,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Channels;
 
 /// <summary>Extension methods for every <c>IBulletin</c>.</summary>
-public static class BulletinReading
+internal static class BulletinReading
 {
     /// <summary>Returns the first notice that is not empty, or null if none arrives within <paramref name="bound"/>.</summary>
     public static async Task<Bulletin?> FirstAsync(

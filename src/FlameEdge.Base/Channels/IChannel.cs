@@ -39,14 +39,14 @@ public interface IChannel : IAsyncDisposable
 }
 
 /// <summary>A channel that counts the bytes that it sends and receives.</summary>
-public interface IMeteredChannel
+internal interface IMeteredChannel
 {
     /// <summary>Payload and header bytes since the channel was opened.</summary>
     ChannelTraffic Traffic { get; }
 }
 
 /// <summary>Carries the messages of channels: in memory, over MQTT, or from agent to agent.</summary>
-public interface IChannelBackend : IAsyncDisposable
+internal interface IChannelBackend : IAsyncDisposable
 {
     /// <summary>The backend's name in a job file: <c>memory</c>, <c>mqtt</c> or <c>tcp</c>.</summary>
     string Name { get; }
@@ -147,7 +147,7 @@ public sealed record Peer(WorkerId Worker, long Incarnation, PeerCard Card);
 /// <summary>The bytes that a channel has sent and received.</summary>
 /// <param name="Sent">Bytes published; a broadcast counts once.</param>
 /// <param name="Received">Bytes received.</param>
-public readonly record struct ChannelTraffic(long Sent, long Received);
+internal readonly record struct ChannelTraffic(long Sent, long Received);
 
 /// <summary>The type of a message. Values from 64 up are for users' own roles.</summary>
 public enum MessageKind : byte

@@ -1,7 +1,7 @@
 namespace FlameEdge.Channels;
 
 /// <summary>The state of the connection to the broker, for components that must stop without it.</summary>
-public interface IContact
+internal interface IContact
 {
     /// <summary>True while connected, as far as this side knows.</summary>
     bool IsConnected { get; }

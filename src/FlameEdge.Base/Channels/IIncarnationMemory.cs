@@ -1,7 +1,7 @@
 namespace FlameEdge.Channels;
 
 /// <summary>A backend that can look up the last run of a worker, in case the worker's own disk has lost that number.</summary>
-public interface IIncarnationMemory
+internal interface IIncarnationMemory
 {
     /// <summary>
     /// Returns the newest incarnation of a worker that is still published on any of its <paramref name="ends"/>. Returns 0 if there is

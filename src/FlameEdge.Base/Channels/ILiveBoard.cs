@@ -4,7 +4,7 @@ namespace FlameEdge.Channels;
 
 /// <summary>Publishes the results of monitors, and reads people's answers and commands.</summary>
 /// <remarks>Thread-safe. Brokers can lose retained messages, so these are published again after every reconnect.</remarks>
-public interface ILiveBoard
+internal interface ILiveBoard
 {
     /// <summary>Publishes <paramref name="payload"/>. If the topic is retained, this replaces its retained message.</summary>
     /// <exception cref="ArgumentException">
@@ -29,7 +29,7 @@ public interface ILiveBoard
 }
 
 /// <summary>The type of a message about live data.</summary>
-public enum LiveKind
+internal enum LiveKind
 {
     /// <summary>The current state of a device. Retained.</summary>
     State,
@@ -76,7 +76,7 @@ public enum LiveKind
 /// <param name="Dataset">The telemetry dataset.</param>
 /// <param name="Device">The device's name as a topic level; <c>all</c> for all devices; empty for <see cref="LiveKind.Model"/>.</param>
 /// <param name="Kind">The type of the message.</param>
-public readonly record struct LiveTopic(AgentId Agent, string Dataset, string Device, LiveKind Kind)
+internal readonly record struct LiveTopic(AgentId Agent, string Dataset, string Device, LiveKind Kind)
 {
     /// <summary>The name that addresses all devices of a dataset.</summary>
     public const string All = "all";
@@ -116,7 +116,7 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
 /// <summary>A message about live data.</summary>
 /// <param name="Topic">The topic of the message.</param>
 /// <param name="Payload">The bytes. Empty if a retained message was deleted.</param>
-public sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
+internal sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
 {
     /// <summary>True if the broker delivered it as a retained message.</summary>
     public bool IsRetained { get; init; }

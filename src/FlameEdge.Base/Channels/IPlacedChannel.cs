@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels;
 
 /// <summary>A channel whose placement of workers can change while it is open.</summary>
-public interface IPlacedChannel
+internal interface IPlacedChannel
 {
     /// <summary>
     /// Replaces the accepted peers and their agents. A worker that is missing from the list, or has moved, counts as having left.

@@ -1,7 +1,7 @@
 namespace FlameEdge.Channels;
 
 /// <summary>Reads messages on topics outside FlameEdge, such as those of sensors.</summary>
-public interface ITopicFeed
+internal interface ITopicFeed
 {
     /// <summary>
     /// Returns the messages that match any filter, in order of arrival, until cancelled. A reader that falls far behind loses the oldest.
@@ -15,7 +15,7 @@ public interface ITopicFeed
 /// <summary>A message received from a topic feed.</summary>
 /// <param name="Topic">Its topic.</param>
 /// <param name="Payload">Its bytes. The reader may keep them.</param>
-public readonly record struct TopicMessage(string Topic, ReadOnlyMemory<byte> Payload)
+internal readonly record struct TopicMessage(string Topic, ReadOnlyMemory<byte> Payload)
 {
     /// <summary>True if this is a retained message that the broker sent because of the subscription.</summary>
     public bool IsRetained { get; init; }

@@ -1,7 +1,7 @@
 namespace FlameEdge.Channels;
 
 /// <summary>Limits that apply to every backend.</summary>
-public static class MessageLimits
+internal static class MessageLimits
 {
     /// <summary>The size limit of a head. A receiver reads the whole head before it decides about the body.</summary>
     public const int HeadBytes = 16 * 1024;

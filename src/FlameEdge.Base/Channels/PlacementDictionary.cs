@@ -1,13 +1,11 @@
 using System.Collections;
-using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Channels;
 
 /// <summary>Maps the accepted peers to their agents. The whole map can be replaced while other threads read it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> placement) : IReadOnlyDictionary<WorkerId, AgentId>
+internal sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> placement) : IReadOnlyDictionary<WorkerId, AgentId>
 {
     private volatile IReadOnlyDictionary<WorkerId, AgentId> _current = placement;
 

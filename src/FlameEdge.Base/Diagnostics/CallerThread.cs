@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Diagnostics;
 
 /// <summary>Keeps library code off the thread that called it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CallerThread
+internal static class CallerThread
 {
     /// <summary>
     /// Continues on the thread pool if the caller has a thread of its own. A program with a user interface may block its only thread while

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Diagnostics;
 
 namespace FlameEdge.Diagnostics;
@@ -8,8 +7,7 @@ namespace FlameEdge.Diagnostics;
 /// <c>FLAMEEDGE_CRASH_AT=label</c> arms a place. <c>label:n</c> arms it for the n-th time it is reached, counted from 1. Without the
 /// variable, a place costs one null check.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CrashPoint
+internal static class CrashPoint
 {
     private static readonly string? s_armed = Environment.GetEnvironmentVariable("FLAMEEDGE_CRASH_AT");
     private static int s_reached;

@@ -4,7 +4,7 @@ using System.Text;
 namespace FlameEdge.Diagnostics;
 
 /// <summary>Keeps passwords out of messages, logs and results.</summary>
-public static class Passwords
+internal static class Passwords
 {
     // A word ends at white space, or at the next address in a list of brokers.
     private static readonly string[] s_ends = [" ", "\t", "\r", "\n", ",mqtt://", ",mqtts://", ",ws://", ",wss://"];

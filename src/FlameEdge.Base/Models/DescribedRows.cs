@@ -6,7 +6,7 @@ namespace FlameEdge.Models.Description;
 /// Data that was left out or counts as missing, one line per warning, such as <c>press-4: 12 rows of 'cracked' left out; the job's classes
 /// are healthy, worn.</c>
 /// </param>
-public sealed record DescribedRows(Dataset Rows, IReadOnlyList<string> Warnings)
+internal sealed record DescribedRows(Dataset Rows, IReadOnlyList<string> Warnings)
 {
     /// <summary>The warnings without quotes from the file.</summary>
     internal IReadOnlyList<string> WarningsForOthers

@@ -4,7 +4,7 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>Surveys the datasets that a process can read, and loads their rows by a common description.</summary>
 /// <remarks>Safe to call from several workers at once.</remarks>
-public interface IDescribedDatasets
+internal interface IDescribedDatasets
 {
     /// <summary>Reads a dataset and reports its contents; null if its rows need no description.</summary>
     /// <exception cref="Diagnostics.DatasetException">The dataset is missing or broken.</exception>

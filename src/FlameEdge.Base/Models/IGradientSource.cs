@@ -1,7 +1,7 @@
 namespace FlameEdge.Models;
 
 /// <summary>A trainer whose forward and backward passes can be called one by one, with a loss of your own between them.</summary>
-public interface IGradientSource
+internal interface IGradientSource
 {
     /// <summary>The values within the model that can be watched, in the order they are computed.</summary>
     IReadOnlyList<TapPoint> TapPoints { get; }
@@ -24,7 +24,7 @@ public interface IGradientSource
 /// <param name="Name">The engine's name of the value.</param>
 /// <param name="Kind">The operator or layer that computes it, such as <c>Relu</c>.</param>
 /// <param name="Shape">Dimensions of one sample's part, without the batch axis.</param>
-public sealed record TapPoint(string Name, string Kind, IReadOnlyList<int> Shape)
+internal sealed record TapPoint(string Name, string Kind, IReadOnlyList<int> Shape)
 {
     private static readonly string[] s_dense = ["Gemm", "MatMul", "Linear"];
     private static readonly string[] s_between = ["Add", "Relu", "Dropout", "Identity", "Cast"];
@@ -84,7 +84,7 @@ public interface IGradientPass : IDisposable
 
 /// <summary>A trainer that can add a vector to the gradient at each step, as SCAFFOLD and FedDyn need it.</summary>
 /// <seealso href="https://arxiv.org/abs/1910.06378">Karimireddy et al. 2020, algorithm 1, line 10</seealso>
-public interface IGradientCorrection
+internal interface IGradientCorrection
 {
     /// <summary>
     /// Adds <paramref name="correction"/> to every later gradient. It is in layout order, and its values at buffers are ignored. An empty

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Models;
 
 /// <summary>Splits a dataset by rows that are drawn with a seed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RowSplit
+internal static class RowSplit
 {
     /// <summary>Splits a dataset into kept and held-out rows, both in their original order. At least one row is kept.</summary>
     /// <param name="data">At least one row.</param>

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -7,8 +6,7 @@ using System.Text.Json.Serialization;
 namespace FlameEdge.Rounds;
 
 /// <summary>Converts a matrix to JSON with one line per class and per row, so that an indented file is easy to read.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
+internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 {
     // The same limit as for the classes of a job.
     private const int MaxClasses = 1 << 16;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Diagnostics;
@@ -92,5 +91,4 @@ public sealed record JobResult
 [JsonSerializable(typeof(IReadOnlyList<JobResult>))]
 [JsonSerializable(typeof(RoundResult))]
 [JsonSerializable(typeof(IReadOnlyList<WorkerVerdict>))]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class RoundsJson : JsonSerializerContext;
+internal sealed partial class RoundsJson : JsonSerializerContext;

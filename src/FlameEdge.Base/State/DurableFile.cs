@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.ComponentModel;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -8,8 +7,7 @@ using Microsoft.Win32.SafeHandles;
 namespace FlameEdge.State;
 
 /// <summary>Writes files atomically and durably.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class DurableFile
+internal static partial class DurableFile
 {
     /// <summary>Called before a file or folder is flushed. A test of power cuts learns from it what the disk is sure to have.</summary>
     internal static Action<SafeFileHandle>? BeforeFlush { get; set; }

@@ -8,7 +8,7 @@ namespace FlameEdge.State;
 
 /// <summary>Blobs as files of one folder, each named by its SHA-256.</summary>
 /// <remarks>The folder of a worker also has its updates, whose names contain a faster checksum. Small ones share a file.</remarks>
-public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
+internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 {
     // Below this size, a copy is cheaper than a memory mapping.
     private const int MappedAboveBytes = 1024 * 1024;

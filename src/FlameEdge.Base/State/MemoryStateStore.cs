@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.State;
 
 /// <summary>State in memory, for tests and for runs that are never resumed.</summary>
-public sealed class MemoryStateStore : IStateStore
+internal sealed class MemoryStateStore : IStateStore
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Dictionary<string, byte[]>> _collections = new(StringComparer.Ordinal);

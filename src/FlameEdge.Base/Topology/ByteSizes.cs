@@ -3,7 +3,7 @@ using System.Globalization;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Parses byte sizes such as <c>4096</c>, <c>64kB</c>, <c>512MB</c>, <c>1.5GB</c> and <c>2GiB</c>.</summary>
-public static class ByteSizes
+internal static class ByteSizes
 {
     private static readonly (string Unit, double Bytes)[] s_units =
     [

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Parses and formats durations such as <c>500ms</c>, <c>60s</c>, <c>2m</c>, <c>1h</c> and <c>7d</c>.</summary>
-public static class Durations
+internal static class Durations
 {
     private static readonly (string Unit, double Milliseconds)[] s_units =
     [

@@ -7,7 +7,7 @@ namespace FlameEdge.Topology;
 /// The order is the same as in Flame. Roles are sorted by name. A data consumer's workers are sorted by dataset group, then by their order
 /// in the group. Other workers are sorted by replica, then by association.
 /// </remarks>
-public static class Expansion
+internal static class Expansion
 {
     /// <summary>All workers of <paramref name="job"/>.</summary>
     /// <exception cref="TopologyException">

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>The keys of a job file, by element. A test checks that <c>docs/job.schema.json</c> has the same elements and keys.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JobKeys
+internal static class JobKeys
 {
     /// <summary>The top-level keys of the file.</summary>
     public static readonly string[] Job =

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
@@ -8,8 +7,7 @@ namespace FlameEdge.Topology;
 /// </summary>
 /// <param name="Job">The job.</param>
 /// <param name="Version">The beginning of the file's SHA-256; null for the newest.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LearnedModelName(string Job, string? Version = null)
+internal sealed record LearnedModelName(string Job, string? Version = null)
 {
     /// <summary>The maximum number of learned models that one agent uses.</summary>
     public const int Most = 8;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology;
 
 /// <summary>Name patterns in which <c>*</c> matches any part of a name.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NamePattern
+internal static class NamePattern
 {
     /// <summary>True for a valid pattern: 1 to 36 characters of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
     public static bool IsOne(string pattern) =>

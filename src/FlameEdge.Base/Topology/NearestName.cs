@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Finds the known name that is closest to a misspelled one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NearestName
+internal static class NearestName
 {
     private const int MaxCandidates = 10_000;
     private const int LongestName = 64;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 
 namespace FlameEdge.Topology.Reading;
@@ -6,8 +5,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>
 /// Names that can be a topic level: 1 to 36 characters of <c>[a-z0-9-]</c>, and not a word that the topic scheme reserves.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SafeName
+internal static class SafeName
 {
     /// <summary>The maximum length of a name, in characters.</summary>
     public const int MaxLength = 36;

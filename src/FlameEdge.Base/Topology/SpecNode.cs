@@ -3,14 +3,14 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>
 /// A position in a text: <c>file:line:column</c>, both counted from 1. Line 0 means a text without lines, such as a command-line argument.
 /// </summary>
-public readonly record struct SpecPosition(string File, int Line = 0, int Column = 0)
+internal readonly record struct SpecPosition(string File, int Line = 0, int Column = 0)
 {
     /// <inheritdoc/>
     public override string ToString() => Line == 0 ? File : $"{File}:{Line}:{Column}";
 }
 
 /// <summary>A node of a job file's syntax tree, with its position. The tree is the same for YAML and JSON.</summary>
-public abstract class SpecNode(SpecPosition position)
+internal abstract class SpecNode(SpecPosition position)
 {
     /// <summary>The position at which the node begins.</summary>
     public SpecPosition Position { get; } = position;
@@ -20,7 +20,7 @@ public abstract class SpecNode(SpecPosition position)
 }
 
 /// <summary>A text, number, truth value or null, kept as it was written.</summary>
-public sealed class SpecScalar(SpecPosition position, string text, bool isQuoted = false, bool isNull = false) : SpecNode(position)
+internal sealed class SpecScalar(SpecPosition position, string text, bool isQuoted = false, bool isNull = false) : SpecNode(position)
 {
     /// <summary>
     /// The text without quotes; empty for null. Reading a job replaces parameters (<c>${name}</c>) in place. It also changes words such as
@@ -42,7 +42,7 @@ public sealed class SpecScalar(SpecPosition position, string text, bool isQuoted
 }
 
 /// <summary>A list of nodes.</summary>
-public sealed class SpecSequence(SpecPosition position, IReadOnlyList<SpecNode> items) : SpecNode(position)
+internal sealed class SpecSequence(SpecPosition position, IReadOnlyList<SpecNode> items) : SpecNode(position)
 {
     /// <summary>The items, in the order of the file.</summary>
     public IReadOnlyList<SpecNode> Items { get; } = items;
@@ -52,10 +52,10 @@ public sealed class SpecSequence(SpecPosition position, IReadOnlyList<SpecNode> 
 }
 
 /// <summary>A key with its value.</summary>
-public readonly record struct SpecEntry(SpecScalar Key, SpecNode Value);
+internal readonly record struct SpecEntry(SpecScalar Key, SpecNode Value);
 
 /// <summary>Values by key, in the order of the file. Keys that start with <c>//</c> are comments and may repeat.</summary>
-public sealed class SpecMapping : SpecNode
+internal sealed class SpecMapping : SpecNode
 {
     private const int SmallEnoughToScan = 12;
     private readonly List<SpecEntry> _entries;

@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>A fault in a job file, with its position and a message that includes the remedy.</summary>
-public sealed record SpecProblem(SpecPosition Position, string Message)
+internal sealed record SpecProblem(SpecPosition Position, string Message)
 {
     /// <summary>The path of the key, such as <c>monitors[0].peers</c>; empty if the problem is not about one key.</summary>
     internal string Key { get; init; } = string.Empty;
@@ -16,7 +16,7 @@ public sealed record SpecProblem(SpecPosition Position, string Message)
 }
 
 /// <summary>Collects problems and notes while a job is read. A problem rejects the job; a note does not.</summary>
-public sealed class SpecProblems
+internal sealed class SpecProblems
 {
     /// <summary>
     /// The maximum number of problems, and of notes, that are kept. Further ones are only counted, since a hundred are enough to show that

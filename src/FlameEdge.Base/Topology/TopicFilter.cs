@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology;
 
 /// <summary>Checks and matches MQTT topic filters.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TopicFilter
+internal static class TopicFilter
 {
     /// <summary>The maximum length of a filter. Brokers accept more, but sensible topics need less.</summary>
     public const int MaxLength = 256;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Rounds;
 using ScottPlot;
@@ -8,8 +7,7 @@ namespace FlameEdge.Cli.Plots;
 /// <summary>
 /// Draws a confusion matrix as a PNG file. Each class has a row of cells, coloured by the share of its rows with each predicted class.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ConfusionPlot
+internal static class ConfusionPlot
 {
     // With more classes the figures would be unreadable, so only colours are shown.
     private const int MaxLabelled = 20;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using ScottPlot;
 
@@ -7,8 +6,7 @@ namespace FlameEdge.Cli.Plots;
 /// <summary>
 /// Draws a job's learning curves as a PNG file of 960 x 600 pixels. Each series is one line, and all but the first are dashed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LearningCurvePlot
+internal static class LearningCurvePlot
 {
     /// <summary>Width of the picture in pixels.</summary>
     public const int Width = 960;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 
@@ -8,8 +7,7 @@ namespace FlameEdge.Collaborative.Bench;
 /// Compares measured figures with the ranges (bands) that a reference reached on stored streams. The bands are in <c>results.json</c>
 /// beside the streams.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BandTable : IDisposable
+internal sealed class BandTable : IDisposable
 {
     private const double AccuracyTolerance = 0.02;
     private readonly JsonDocument _results;
@@ -91,8 +89,7 @@ public sealed class BandTable : IDisposable
 /// <param name="Reference">What the reference reached.</param>
 /// <param name="Least">The lower end of the band. There is no upper limit.</param>
 /// <param name="Ours">What was measured.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BandEntry(string Name, double Reference, double Least, double Ours)
+internal sealed record BandEntry(string Name, double Reference, double Least, double Ours)
 {
     /// <summary>True if the figure is in the band or better.</summary>
     public bool IsReached => Ours >= Least;

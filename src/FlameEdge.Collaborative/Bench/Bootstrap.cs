@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Bench;
@@ -31,5 +30,4 @@ internal static class Bootstrap
 }
 
 /// <summary>A range from a lower to an upper value.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Interval(double Low, double High);
+internal readonly record struct Interval(double Low, double High);

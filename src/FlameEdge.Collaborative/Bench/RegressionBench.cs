@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Regression;
@@ -13,8 +12,7 @@ namespace FlameEdge.Collaborative.Bench;
 /// Values are ln(1 + µg/m³) − 4, with a mean near 0 and a deviation near 1. Packets travel as bytes and arrive one batch later. The error
 /// is the mean absolute error, averaged over the regions that are present.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegressionBench(string streams, string data)
+internal sealed class RegressionBench(string streams, string data)
 {
     private const int RequestBytes = 48;
     private const int Delay = 1;
@@ -159,8 +157,7 @@ public sealed class RegressionBench(string streams, string data)
 /// <param name="Canoe">The errors of the learner with help.</param>
 /// <param name="PayloadBytes">Packets, and 48 bytes per request.</param>
 /// <param name="Accepted">The number of accepted packets.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RegressionResult(
+internal sealed record RegressionResult(
     int Seed,
     IReadOnlyList<double> Isolated,
     IReadOnlyList<double> Canoe,

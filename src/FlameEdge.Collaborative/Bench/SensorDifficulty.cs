@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Bench.Making;
 using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>Measures the difficulty of the generated sensor data as the final accuracy of the isolated learner on W1.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SensorDifficulty
+internal static class SensorDifficulty
 {
     /// <summary>The standard deviation of the noise in the generated streams.</summary>
     public static double Noise => SensorRows.Noise;

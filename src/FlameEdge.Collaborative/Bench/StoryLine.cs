@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>An event in a benchmark run.</summary>
@@ -7,5 +5,4 @@ namespace FlameEdge.Collaborative.Bench;
 /// <param name="Kind"><c>drift</c>, <c>request</c>, <c>packet</c>, <c>verdict</c>.</param>
 /// <param name="Site">The site at which it happened.</param>
 /// <param name="Text">A description for people.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StoryLine(int Batch, string Kind, string Site, string Text);
+internal sealed record StoryLine(int Batch, string Kind, string Site, string Text);

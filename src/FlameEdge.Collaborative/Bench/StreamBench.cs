@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Bench.Making;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
@@ -10,8 +9,7 @@ namespace FlameEdge.Collaborative.Bench;
 /// <remarks>
 /// On one machine, the same streams give the same figures for any number of jobs. Not thread-safe. The rows of one dataset stay in memory.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StreamBench
+internal sealed class StreamBench
 {
     private readonly IStreamSource _source;
     private readonly Dictionary<(string Dataset, string Workload), IReadOnlyList<SeedStream>> _open = [];
@@ -193,5 +191,4 @@ public sealed class StreamBench
 /// <param name="Workload">The name of the workload.</param>
 /// <param name="Method">The name of the method.</param>
 /// <param name="Seed">The seed of the stream.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BenchStep(string Dataset, string Workload, string Method, int Seed);
+internal sealed record BenchStep(string Dataset, string Workload, string Method, int Seed);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>How a method did on the seeds of a workload, compared with the isolated learner on the same seeds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StreamFigures
+internal sealed record StreamFigures
 {
     /// <summary>The dataset.</summary>
     public required string Dataset { get; init; }
@@ -144,8 +141,7 @@ public sealed record StreamFigures
 /// <param name="Method">The method's accuracy after each batch.</param>
 /// <param name="PayloadBytes">The bytes that were transferred.</param>
 /// <param name="Story">The events of the run, in order.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SeedFigures(
+internal sealed record SeedFigures(
     int Seed,
     IReadOnlyList<double> Before,
     IReadOnlyList<double> Isolated,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Parameters;
@@ -6,8 +5,7 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>Tests a received specialist before a site uses it (§5.3, our design).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AcceptanceGate
+internal static class AcceptanceGate
 {
     private const double LeastAuc = 0.70;
     private const double LeastAucLater = 0.60;

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>Trains and measures a network with one output on positive and negative rows, with logistic loss.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class BinaryTraining
+internal static class BinaryTraining
 {
     /// <summary>
     /// Makes one training step on <paramref name="rows"/> [rows, inputs]. The size of each value in <paramref name="weights"/> weights a

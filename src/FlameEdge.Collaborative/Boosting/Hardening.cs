@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Models;
 
@@ -8,8 +7,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// Fits a received specialist to the target's rows. Its helper never saw some of the local classes, so it may fire on them (§5.2, our
 /// design).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Hardening
+internal static class Hardening
 {
     private const int Half = 16;
     private const float Pull = 0.02f;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
@@ -7,8 +6,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// The line search of boosting. It weights the stages of a class by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1,
 /// our design).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LineSearch
+internal static class LineSearch
 {
     private const double SlopeStrength = 4;
     private const double OffsetStrength = 1;

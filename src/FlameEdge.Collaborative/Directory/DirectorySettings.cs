@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>The rules by which a directory chooses helpers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DirectorySettings
 {
     /// <summary>Fewest labelled rows of a class that a helper must have.</summary>

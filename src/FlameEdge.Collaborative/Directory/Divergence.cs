@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>How different two distributions over classes are.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Divergence
+internal static class Divergence
 {
     /// <summary>
     /// Returns the Jensen–Shannon divergence in nats, in [0, ln 2]: ½ KL(p‖m) + ½ KL(q‖m), m = (p + q)/2. Both inputs are scaled to sum 1,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Directory;
@@ -7,7 +6,6 @@ namespace FlameEdge.Collaborative.Directory;
 /// Finds helpers for requests. It holds the sites' records and verdicts, never models or rows. It can run as a server, or inside each site.
 /// </summary>
 /// <remarks>Not thread-safe. For each site it stores one record and the unanswered requests, each class once.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HelperDirectory(string name, DirectorySettings settings, TimeProvider clock, Func<string, bool>? isPresent = null)
 {
     private static readonly TimeSpan s_remembered = TimeSpan.FromDays(30);

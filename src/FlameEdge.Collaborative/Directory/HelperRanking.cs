@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>Ranks sites as helpers by their records (our design). A directory uses it, and so does a site without a directory.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class HelperRanking
+internal static class HelperRanking
 {
     /// <summary>
     /// Returns the helpers for a request, best first. The score weights coverage by 0.5, likeness by 0.2, trust by 0.15, link by 0.1 and
@@ -137,5 +134,4 @@ public static class HelperRanking
 /// <param name="Site">Its name.</param>
 /// <param name="Classes">The requested classes that it can help with.</param>
 /// <param name="Score">Its place in the ranking, in [0, 1].</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RankedHelper(string Site, IReadOnlyList<ulong> Classes, double Score);

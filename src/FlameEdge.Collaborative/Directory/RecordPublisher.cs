@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>Decides when a site sends its record. Changes trigger it, so that a stable fleet has little traffic (our design).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecordPublisher(TimeProvider clock)
+internal sealed class RecordPublisher(TimeProvider clock)
 {
     private const double LeastDivergence = 0.05;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Directory;
@@ -7,8 +6,7 @@ namespace FlameEdge.Collaborative.Directory;
 /// Calculates the trust in each helper as the mean of a Beta distribution over accepted and refused packets. Other sites' verdicts count
 /// half (our design).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TrustLedger(string owner)
+internal sealed class TrustLedger(string owner)
 {
     private const double OthersWeight = 0.5;
     private readonly Dictionary<string, (double Good, double Bad)> _counts = new(StringComparer.Ordinal);

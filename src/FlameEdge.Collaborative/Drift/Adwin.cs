@@ -9,7 +9,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// again. Memory is logarithmic in the window's length.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1137/1.9781611972771.42">Bifet and Gavaldà 2007, section 3.2</seealso>
-public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, int bucketsPerRow = 5, int checkEvery = 1) : IDriftDetector
+internal sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, int bucketsPerRow = 5, int checkEvery = 1) : IDriftDetector
 {
     // Rows of buckets, the oldest bucket of a row first; row i holds sums of 2^i values.
     private readonly List<List<Bucket>> _rows =

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
@@ -9,8 +8,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// chance does not cause a model to be borrowed. While a class is new, a change is already known, so half the rise and one deviation are
 /// enough.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BroadDrift(double rise, int windowBatches = 4) : IRemembered
+internal sealed class BroadDrift(double rise, int windowBatches = 4) : IRemembered
 {
     private readonly Queue<(int Rows, int Errors)> _recent = new();
     private double _mean;

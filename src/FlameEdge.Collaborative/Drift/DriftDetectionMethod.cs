@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// firing.
 /// </summary>
 /// <seealso href="https://doi.org/10.1007/978-3-540-28645-5_29">Gama et al. 2004: Learning with Drift Detection</seealso>
-public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLevel = 3, int minimumCount = 30) : IDriftDetector
+internal sealed class DriftDetectionMethod(double warningLevel = 2, double driftLevel = 3, int minimumCount = 30) : IDriftDetector
 {
     private long _count;
     private double _rate;

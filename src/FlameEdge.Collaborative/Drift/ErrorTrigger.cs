@@ -12,7 +12,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// more than 20 batches.
 /// </remarks>
 /// <param name="batchSize">The number of values in a batch. Sizes below 8 are raised to 8.</param>
-public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
+internal sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
 {
     private const double Floor = 0.02;
     private const double Memory = 100;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Directory;
 
 namespace FlameEdge.Collaborative.Drift;
@@ -8,8 +7,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// Compares the last <c>windowBatches</c> batches with the mean of the earlier ones, by Jensen–Shannon divergence divided by ln 2. A site
 /// without labels cannot use received specialists until labels arrive.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class HistogramTrigger(int classCount, int windowBatches = 6, double threshold = 0.1)
+internal sealed class HistogramTrigger(int classCount, int windowBatches = 6, double threshold = 0.1)
 {
     private readonly Queue<float[]> _recent = new();
     private readonly double[] _reference = new double[classCount];

@@ -8,7 +8,7 @@ namespace FlameEdge.Collaborative.Drift;
 /// values are not forgotten.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1145/2523813">Gama et al. 2014, section 3.2; after Page 1954</seealso>
-public sealed class PageHinkley(double tolerance = 0.005, double threshold = 20, int minimumCount = 30) : IDriftDetector, IRemembered
+internal sealed class PageHinkley(double tolerance = 0.005, double threshold = 20, int minimumCount = 30) : IDriftDetector, IRemembered
 {
     private long _count;
     private double _mean;

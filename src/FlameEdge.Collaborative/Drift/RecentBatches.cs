@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
 /// <summary>The last few batches of a site, with their counts of correct predictions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembered
+internal sealed class RecentBatches(int classCount, int capacity = 6) : IRemembered
 {
     private readonly Queue<Batch> _batches = new();
 

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 
 namespace FlameEdge.Collaborative.Networks;
 
 /// <summary>Softmax and related functions, calculated without overflow.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Logits
+internal static class Logits
 {
     /// <summary>ln Σ exp(z); −∞ for none.</summary>
     public static float LogSumExp(ReadOnlySpan<float> logits)

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>The part of a packet for one class: a specialist in int8, its helper's measurements, and optionally aligned deltas.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClassKnowledge
+internal sealed record ClassKnowledge
 {
     /// <summary>The hash of the label's name. It identifies the class, because class indices differ between sites.</summary>
     public required ulong LabelId { get; init; }
@@ -211,8 +209,7 @@ public sealed record ClassKnowledge
 /// <summary>Units kept of one hidden layer.</summary>
 /// <param name="Width">Units the layer had.</param>
 /// <param name="Kept">Indices, ascending.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record UnitChoice(int Width, IReadOnlyList<int> Kept);
+internal sealed record UnitChoice(int Width, IReadOnlyList<int> Kept);
 
 /// <summary>A helper's measurements of a specialist on held-out rows.</summary>
 /// <param name="Auc">Area under the ROC curve, in [0, 1].</param>
@@ -220,15 +217,13 @@ public sealed record UnitChoice(int Width, IReadOnlyList<int> Kept);
 /// <param name="Positives">Rows of the class that the helper had, at most 65535.</param>
 /// <param name="Negatives">Rows of other classes.</param>
 /// <param name="Rest">The helper's indices of the other classes, ascending and below 256.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnowledgeClaims(double Auc, double BalancedAccuracy, int Positives, int Negatives, IReadOnlyList<int> Rest);
+internal sealed record KnowledgeClaims(double Auc, double BalancedAccuracy, int Positives, int Negatives, IReadOnlyList<int> Rest);
 
 /// <summary>The output that gives a region's value.</summary>
 /// <param name="Scale">Value of one step of <paramref name="Weights"/>.</param>
 /// <param name="Weights">[units of the last kept layer]</param>
 /// <param name="Bias">The bias that is added to the output.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ValueOutput(Half Scale, sbyte[] Weights, float Bias);
+internal sealed record ValueOutput(Half Scale, sbyte[] Weights, float Bias);
 
 /// <summary>A class's output row and the most significant changes of hidden weights since a common ancestor (§4.7, our design).</summary>
 /// <param name="Indices">Places among the parameters of the hidden layers, ascending.</param>
@@ -237,5 +232,4 @@ public sealed record ValueOutput(Half Scale, sbyte[] Weights, float Bias);
 /// <param name="RowScale">Value of one step of <paramref name="Row"/>.</param>
 /// <param name="Row">The weights into the class's logit.</param>
 /// <param name="RowBias">Bias of the class's logit.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AlignedDelta(IReadOnlyList<int> Indices, Half Scale, sbyte[] Deltas, Half RowScale, sbyte[] Row, float RowBias);
+internal sealed record AlignedDelta(IReadOnlyList<int> Indices, Half Scale, sbyte[] Deltas, Half RowScale, sbyte[] Row, float RowBias);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>A helper's packet, with specialists for one or more classes and their origin.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnowledgePacket
+internal sealed record KnowledgePacket
 {
     /// <summary>The default lifetime of knowledge, in seconds.</summary>
     public const int Day = 24 * 3600;

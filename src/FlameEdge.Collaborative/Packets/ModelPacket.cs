@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -8,8 +7,12 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="InputContract">Hash of features, their order, shape and normalisation.</param>
 /// <param name="LabelIds">Hashes of the labels' names, one per logit.</param>
 /// <param name="Layers">All layers, from samples to logits.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ModelPacket(ulong ModelHash, ulong InputContract, IReadOnlyList<ulong> LabelIds, IReadOnlyList<QuantizedLayer> Layers)
+internal sealed record ModelPacket(
+    ulong ModelHash,
+    ulong InputContract,
+    IReadOnlyList<ulong> LabelIds,
+    IReadOnlyList<QuantizedLayer> Layers
+)
 {
     /// <summary>Quantizes a model.</summary>
     public static ModelPacket Of(ISiteModel model, ulong modelHash, ulong inputContract, IReadOnlyList<ulong> labelIds)

@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Networks;
 namespace FlameEdge.Collaborative.Packets;
 
 // Reads the part of a packet for each class.
-public ref partial struct PacketReader
+internal ref partial struct PacketReader
 {
     private ClassKnowledge Class(int inputs, out bool hasOffsets)
     {

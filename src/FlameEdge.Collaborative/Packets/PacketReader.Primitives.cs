@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace FlameEdge.Collaborative.Packets;
 
 // Reads the numbers and byte sequences of which packets consist.
-public ref partial struct PacketReader
+internal ref partial struct PacketReader
 {
     private int Next(int last, int limit)
     {

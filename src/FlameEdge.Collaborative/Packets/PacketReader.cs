@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.IO.Hashing;
 using FlameEdge.Diagnostics;
 
@@ -9,8 +8,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// Reads and validates the bytes of <see cref="PacketWriter"/>. Every count is checked against the remaining bytes before memory is
 /// allocated.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public ref partial struct PacketReader
+internal ref partial struct PacketReader
 {
     /// <summary>Rows and columns of the largest image that convolutions of a packet may take.</summary>
     internal const int MaxImageEdge = 64;

@@ -3,7 +3,7 @@ using System.Buffers;
 namespace FlameEdge.Collaborative.Packets;
 
 // Writes the part of a packet for each class.
-public static partial class PacketWriter
+internal static partial class PacketWriter
 {
     private static void Class(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)
     {

@@ -5,7 +5,7 @@ using System.IO.Hashing;
 namespace FlameEdge.Collaborative.Packets;
 
 // Writes the numbers and byte sequences of which packets consist.
-public static partial class PacketWriter
+internal static partial class PacketWriter
 {
     private static byte[] Sealed(ArrayBufferWriter<byte> writer)
     {

@@ -1,14 +1,12 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.IO.Hashing;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>Writes knowledge packets in the little-endian format of docs/protocol.md. <see cref="PacketReader"/> reads them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class PacketWriter
+internal static partial class PacketWriter
 {
     internal const byte Magic = 0xCA;
     internal const byte Version = 1;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -7,8 +6,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="Units">Which channels of the helper's layer were kept.</param>
 /// <param name="Shape">The geometry. Its input channels are those that were kept of the previous layer.</param>
 /// <param name="Layer">Weights [channels, channels in · window²].</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, QuantizedLayer Layer)
+internal sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, QuantizedLayer Layer)
 {
     /// <summary>Quantizes <paramref name="layer"/> of a front with these parameters.</summary>
     public static QuantizedConvolution Of(UnitLayer layer, ReadOnlySpan<float> parameters, UnitChoice units) =>

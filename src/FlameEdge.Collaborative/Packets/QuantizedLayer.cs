@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
 
@@ -9,8 +8,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="Scales">[units]; finite, not negative.</param>
 /// <param name="Biases">[units]</param>
 /// <param name="Weights">[units, inputs]</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, sbyte[] Weights)
+internal sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, sbyte[] Weights)
 {
     /// <summary>Number of units.</summary>
     public int Units => Scales.Length;

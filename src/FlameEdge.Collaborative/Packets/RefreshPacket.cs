@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>The changes to specialists that a target already has from this helper (§4.8, our design).</summary>
@@ -8,8 +6,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="CreatedMilliseconds">When it was made; milliseconds since 1970 by the helper's clock.</param>
 /// <param name="LifetimeSeconds">The number of seconds after its creation at which it expires.</param>
 /// <param name="Classes">The classes, at least one, each once.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RefreshPacket(
+internal sealed record RefreshPacket(
     ulong ModelHash,
     ulong InputContract,
     long CreatedMilliseconds,
@@ -28,5 +25,4 @@ public sealed record RefreshPacket(
 /// </param>
 /// <param name="Claims">What the helper measured of the specialist after the change.</param>
 /// <param name="Change">Added to the parameters, in the order of the specialist's network.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClassRefresh(ulong LabelId, ulong Base, KnowledgeClaims Claims, SparseValues Change);
+internal sealed record ClassRefresh(ulong LabelId, ulong Base, KnowledgeClaims Claims, SparseValues Change);

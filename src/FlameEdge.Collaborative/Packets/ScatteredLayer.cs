@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -6,8 +5,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <summary>A specialist's layer in which single weights were kept, at any position. All other weights are zero.</summary>
 /// <param name="Inputs">The number of inputs of each unit.</param>
 /// <param name="Values">Weights [units, inputs] and then biases [units].</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ScatteredLayer(int Inputs, SparseValues Values)
+internal sealed record ScatteredLayer(int Inputs, SparseValues Values)
 {
     /// <summary>Number of units.</summary>
     public int Units => Values.Length / (Inputs + 1);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Networks;
@@ -10,8 +9,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// difference (error feedback).
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1712.01887">Lin et al. 2018, for error feedback with sparse gradients</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SentKnowledge
+internal sealed class SentKnowledge
 {
     private readonly float[] _held;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
@@ -11,8 +10,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// ŷ = f + Σ g (v − f) / max(1, Σ g), g = σ(s). A specialist decides inside its region, and specialists share the result between regions.
 /// Elsewhere the network decides alone. Not thread-safe.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegionEnsemble(ISiteModel model)
+internal sealed class RegionEnsemble(ISiteModel model)
 {
     private readonly List<RegionStage> _stages = [];
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -11,8 +10,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// Extracts a specialist for one region from a network that predicts a number. It keeps the significant units and adds a score for the
 /// region (our design).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegionExtractor(ExtractionSettings settings)
+internal sealed class RegionExtractor(ExtractionSettings settings)
 {
     private const int BatchRows = 32;
     private const float RepairRate = 0.02f;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Drift;
@@ -18,8 +17,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// It detects drift with Page–Hinkley on the absolute error, in units of its usual error. Not thread-safe. It does no network input or
 /// output itself.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegionSite : ISite
+internal sealed class RegionSite : ISite
 {
     private readonly SiteSetup _setup;
     private readonly CanoeSettings _settings;

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
 
 /// <summary>An active specialist for a region. It gives a score for whether a row is in the region, and the row's value there.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegionStage(int region, DenseNetwork network, PacketOrigin origin)
+internal sealed class RegionStage(int region, DenseNetwork network, PacketOrigin origin)
 {
     /// <summary>The number of outputs for each row: the score and the value.</summary>
     public const int OutputCount = 2;

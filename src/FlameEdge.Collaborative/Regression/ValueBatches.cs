@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Streams;
 
 /// <summary>Provides a dataset whose labels are bands of a measured value as a stream of values. The bands are the regions.</summary>
-public sealed class ValueBatches : IBatchSource
+internal sealed class ValueBatches : IBatchSource
 {
     private readonly DatasetBatches _rows;
     private readonly float[] _values;

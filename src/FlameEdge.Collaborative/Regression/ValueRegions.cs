@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// <param name="Edges">
 /// The boundaries between regions, ascending. Region 0 is below the first edge, and the last region starts at the last edge.
 /// </param>
-public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
+internal sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
 {
     /// <summary>Number of regions.</summary>
     public int Count => Edges.Count + 1;

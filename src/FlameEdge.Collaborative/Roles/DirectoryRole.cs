@@ -13,7 +13,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// The directory of a Canoe job. It collects the sites' records, ranks helpers, tracks trust, and ends the job when all streams are over.
 /// It never sees a row or a model. Steps: <c>open &gt;&gt; (serve)* &gt;&gt; leave</c>.
 /// </summary>
-public sealed class DirectoryRole(RoleContext context) : IRole
+internal sealed class DirectoryRole(RoleContext context) : IRole
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_endTimeout = TimeSpan.FromSeconds(10);

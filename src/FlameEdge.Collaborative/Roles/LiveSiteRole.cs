@@ -72,7 +72,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         _dataset = context.Worker.Dataset is { } id
             ? job.Datasets[id]
             : throw new TopologyException($"{context.Worker.Id} has no dataset: set isDataConsumer on role '{context.Worker.Role}'");
-        _followed = context.Datasets as IFollowedDatasets
+        _followed =
+            context.Datasets as IFollowedDatasets
             ?? throw new DatasetException(
                 $"job '{job.Name}' learns from live data, which agents collect: submit it to a fleet (flame-edge job submit)"
             );

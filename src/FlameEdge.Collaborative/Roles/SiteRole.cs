@@ -15,7 +15,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 /// <param name="context">The worker's place, channels and data.</param>
 /// <param name="rows">Opens the rows to learn from. If null, the site uses the job's dataset or stored stream.</param>
-public sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
+internal sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
     private readonly CanoeSpec _spec = context.Job.Canoe;

@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Significance;
 /// <summary>
 /// Scores a unit by |E_c[a] − E_rest[a]|, the difference of its mean activation on the class and on the rest. Needs no gradient.
 /// </summary>
-public sealed class ActivationSignificance : ISignificance
+internal sealed class ActivationSignificance : ISignificance
 {
     /// <inheritdoc/>
     public string Name => "activation";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -9,8 +8,7 @@ namespace FlameEdge.Collaborative.Significance;
 /// Extracts a class's output row, and the most significant changes of hidden weights since a common ancestor (§4.7, our design). Target and
 /// helper must have begun as the same network.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AlignedExtractor
+internal static class AlignedExtractor
 {
     /// <summary>
     /// Extracts the class's output row, and the <paramref name="count"/> hidden weights with the largest |Δw · (E_c[∂m/∂w] −

@@ -4,7 +4,7 @@ namespace FlameEdge.Collaborative.Significance;
 
 /// <summary>Scores a unit by E_c[(a ∂ ln p_c/∂a)²], the Fisher information of its activation on the rows of the class.</summary>
 /// <seealso href="https://arxiv.org/abs/1612.00796">Kirkpatrick et al. 2017, for the diagonal of the Fisher matrix as importance</seealso>
-public sealed class FisherSignificance : ISignificance
+internal sealed class FisherSignificance : ISignificance
 {
     /// <inheritdoc/>
     public string Name => "fisher";

@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Collaborative.Significance;
 
 /// <summary>Scores a unit by the norm of its input weights. It ignores class and data, and serves as a baseline.</summary>
-public sealed class MagnitudeSignificance : ISignificance
+internal sealed class MagnitudeSignificance : ISignificance
 {
     /// <inheritdoc/>
     public string Name => "magnitude";

@@ -4,7 +4,7 @@ using FlameEdge.Models;
 namespace FlameEdge.Collaborative.Significance;
 
 /// <summary>Scores units at random. It is the baseline that other criteria must beat.</summary>
-public sealed class RandomSignificance(ulong seed) : ISignificance
+internal sealed class RandomSignificance(ulong seed) : ISignificance
 {
     /// <inheritdoc/>
     public string Name => "random";

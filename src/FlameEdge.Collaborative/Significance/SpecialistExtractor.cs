@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
@@ -11,8 +10,7 @@ namespace FlameEdge.Collaborative.Significance;
 /// It keeps the most significant whole units and repairs them on the helper's rows. It then calibrates the result to log-odds, quantizes
 /// it, and tests it on held-out rows.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SpecialistExtractor(ISignificance significance, ExtractionSettings settings)
+internal sealed class SpecialistExtractor(ISignificance significance, ExtractionSettings settings)
 {
     private const int BatchRows = 32;
     private const float RepairRate = 0.02f;

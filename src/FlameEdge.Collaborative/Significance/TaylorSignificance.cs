@@ -7,7 +7,7 @@ namespace FlameEdge.Collaborative.Significance;
 /// the unit, beyond the loss on other classes.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1611.06440">Molchanov et al. 2017, for the first-order criterion in pruning</seealso>
-public sealed class TaylorSignificance : ISignificance
+internal sealed class TaylorSignificance : ISignificance
 {
     /// <inheritdoc/>
     public string Name => "taylor";

@@ -7,7 +7,7 @@ namespace FlameEdge.Collaborative.Streams;
 /// <summary>
 /// Provides a dataset as a stream of batches, in the order of its rows. It starts again from the first row if more batches are needed.
 /// </summary>
-public sealed class DatasetBatches : IBatchSource
+internal sealed class DatasetBatches : IBatchSource
 {
     private readonly Dataset _data;
     private readonly Dataset? _test;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Snapshots;
@@ -11,8 +10,7 @@ namespace FlameEdge.Collaborative;
 /// </summary>
 /// <remarks>Not thread-safe. Memory: up to capacity · classes · features floats.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985, algorithm R</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ExampleStore : IRemembered
+internal sealed class ExampleStore : IRemembered
 {
     private readonly List<float[]>[] _rows;
     private readonly HashSet<ulong>[]? _known;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Topology;
 
@@ -8,8 +7,7 @@ namespace FlameEdge.Control.Content;
 /// Creates the endpoints of a job's <c>spec</c> channel. The controller's end meets one worker per agent, and an agent's end meets the
 /// controller. An operator who submits files uses an agent's end.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ContentEndpoint
+internal static class ContentEndpoint
 {
     /// <summary>The channel's name. It is reserved, so a job cannot use it for a channel of its own.</summary>
     public static readonly ChannelName Channel = new("spec");

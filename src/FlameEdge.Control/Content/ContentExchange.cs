@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -16,8 +15,7 @@ namespace FlameEdge.Control.Content;
 /// Exchanges content by its hash over a <c>spec</c> channel. Each side serves what it has and fetches what it lacks, and both can send
 /// small notes. Thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ContentExchange : IAsyncDisposable
+internal sealed class ContentExchange : IAsyncDisposable
 {
     private const MessageKind Ask = (MessageKind)16;
     private const MessageKind Content = (MessageKind)17;

@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>The metrics of an agent. It posts them every 10 s, or more often if a job has a short <c>fleet.lease</c>.</summary>
-public sealed record AgentMetrics
+internal sealed record AgentMetrics
 {
     /// <summary>Name of the agent.</summary>
     public required string Agent { get; init; }

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>All work of an agent. Its controller posts it at each change.</summary>
-public sealed record AgentTask
+internal sealed record AgentTask
 {
     /// <summary>Epoch of the controller. Agents obey the highest one.</summary>
     public required long Epoch { get; init; }
@@ -55,7 +55,7 @@ public sealed record AgentTask
 }
 
 /// <summary>The workers of a job on an agent.</summary>
-public sealed record TaskJob
+internal sealed record TaskJob
 {
     /// <summary>Name of the job.</summary>
     public required string Job { get; init; }
@@ -100,7 +100,7 @@ public sealed record TaskJob
 
 /// <summary>What workers should do.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<DesiredWork>))]
-public enum DesiredWork
+internal enum DesiredWork
 {
     /// <summary>Work, and continue where they stopped.</summary>
     [JsonStringEnumMemberName("run")]

@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>The description of a controller. The controller posts it before any other message.</summary>
-public sealed record ControllerBirth
+internal sealed record ControllerBirth
 {
     /// <summary>Name of the controller.</summary>
     public required string Controller { get; init; }

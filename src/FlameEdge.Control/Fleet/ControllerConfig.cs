@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>The operators' settings for a controller's fleet.</summary>
-public sealed record ControllerConfig
+internal sealed record ControllerConfig
 {
     /// <summary>Agents that get no new work.</summary>
     public IReadOnlyList<string> Draining

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Diagnostics;
 
@@ -8,8 +7,7 @@ namespace FlameEdge.Control.Fleet;
 /// Times of day such as <c>22:00-06:00</c>. A window includes its start and excludes its end, and crosses midnight if the end is earlier. A
 /// window that ends at its start never opens.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DailyWindows
+internal sealed class DailyWindows
 {
     private const int DayMinutes = 24 * 60;
     private const string Never = "00:00-00:00";

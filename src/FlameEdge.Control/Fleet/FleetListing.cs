@@ -4,7 +4,7 @@ namespace FlameEdge.Control.Fleet;
 /// The names of the agents and jobs that a controller knows. Some brokers do not send retained messages to wildcard subscriptions, so
 /// clients need these names. The controller answers the question <c>listing</c> with as many of these messages as it needs.
 /// </summary>
-public sealed record FleetListing
+internal sealed record FleetListing
 {
     private const int NamesPerPage = 64;
 

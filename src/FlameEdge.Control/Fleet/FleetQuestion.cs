@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>A question to all controllers.</summary>
-public sealed record FleetQuestion
+internal sealed record FleetQuestion
 {
     /// <summary>
     /// <c>listing</c>: which agents and jobs they know. <c>retired-config</c>: the same, with the configuration that they keep for

@@ -6,7 +6,7 @@ namespace FlameEdge.Control.Fleet;
 /// The fleet's problems, as the active controller sees them. The list is current only while that controller's life sign is
 /// <c>online</c> and has the same session.
 /// </summary>
-public sealed record ProblemList
+internal sealed record ProblemList
 {
     /// <summary>The topic of the list. Only controllers may write to it.</summary>
     public static BulletinTopic Topic { get; } = new(null, new(BulletinTopic.WholeFleet), BulletinKind.Problems);

@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>What a controller keeps of one agent's configuration.</summary>
-public sealed record RetiredConfig
+internal sealed record RetiredConfig
 {
     /// <summary>The question that a controller answers with this. The controller's birth lists it as an ability.</summary>
     internal const string Question = "retired-config";

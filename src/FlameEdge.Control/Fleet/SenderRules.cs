@@ -8,7 +8,7 @@ namespace FlameEdge.Control.Fleet;
 /// that its messages claim.
 /// </summary>
 /// <remarks>The names are those of topics and MQTT users. The broker ensures that no client writes under another's name.</remarks>
-public sealed record SenderRules
+internal sealed record SenderRules
 {
     /// <summary>The rules of a fleet without a policy.</summary>
     public static SenderRules Open { get; } = new();

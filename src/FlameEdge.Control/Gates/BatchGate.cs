@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -8,8 +7,7 @@ namespace FlameEdge.Control.Gates;
 /// the memory limit applies to it.
 /// </summary>
 /// <param name="largest">The maximum number of samples in a training step.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BatchGate(int largest) : IWorkGate
+internal sealed class BatchGate(int largest) : IWorkGate
 {
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker) =>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using FlameEdge.State;
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// <remarks>
 /// Thread-safe. The count is saved only on request, so a kill loses the bytes since then. Setting the clock back does not reset the count.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ByteBudget
+internal sealed class ByteBudget
 {
     private const string Collection = "budget";
     private const string Key = "today";

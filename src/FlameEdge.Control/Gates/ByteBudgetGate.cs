@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -11,8 +10,7 @@ namespace FlameEdge.Control.Gates;
 /// <param name="isMetered">True if traffic costs money.</param>
 /// <param name="budget">Counts the day's bytes.</param>
 /// <param name="sources">Lists the running workers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget budget, GateSources sources) : IWorkGate
+internal sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget budget, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -6,8 +5,7 @@ namespace FlameEdge.Control.Gates;
 /// <summary>
 /// The inputs of the gates: system folders, the state folder and the running workers. Tests can use folders of their own.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record GateSources
+internal sealed record GateSources
 {
     /// <summary>The folder state and data are kept in.</summary>
     public required string StateFolder { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Models.Declared;
@@ -12,8 +11,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="limitBytes">Memory of the process with all its workers.</param>
 /// <param name="sources">The system folders and the running workers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
+internal sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 {
     /// <summary>The prefix of this gate's reasons.</summary>
     internal const string ReasonStart = "memory: ";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="leastPercent">The minimum charge at which work runs.</param>
 /// <param name="sources">The system folder that contains <c>class/power_supply/*</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
+internal sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -10,8 +9,7 @@ namespace FlameEdge.Control.Gates;
 /// <param name="limitBytes">Space for state and data.</param>
 /// <param name="sources">The state folder and the running workers.</param>
 /// <param name="time">The clock that limits measuring the folder to once in 30 s.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvider time) : IWorkGate
+internal sealed class StorageGate(long limitBytes, GateSources sources, TimeProvider time) : IWorkGate
 {
     private static readonly TimeSpan s_measuredFor = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Topology;
 
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="limitCelsius">Degrees Celsius.</param>
 /// <param name="sources">The system folder that contains <c>class/thermal/thermal_zone*/temp</c>, in thousandths of a degree.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWorkGate
+internal sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWorkGate
 {
     private const double HysteresisCelsius = 5;
 

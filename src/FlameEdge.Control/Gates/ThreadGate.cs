@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -8,8 +7,7 @@ namespace FlameEdge.Control.Gates;
 /// the accepted workers within that limit.
 /// </summary>
 /// <param name="threads">The number of threads for learning; at least 1.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ThreadGate(int threads) : IWorkGate
+internal sealed class ThreadGate(int threads) : IWorkGate
 {
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)

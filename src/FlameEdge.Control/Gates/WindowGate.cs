@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// <param name="windows">Such as <c>22:00-06:00</c>; at least one.</param>
 /// <param name="time">The clock whose local time zone applies to the windows.</param>
 /// <exception cref="Diagnostics.TopologyException">A window is invalid.</exception>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider time) : IWorkGate
+internal sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider time) : IWorkGate
 {
     private readonly DailyWindows _open = new(windows);
 

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Gates;
 
 /// <summary>The gates that keep an agent to its limits.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WorkGates
+internal static class WorkGates
 {
     /// <summary>
     /// Creates one gate for each limit that is set. Permanent limits come first, so that a worker that can never fit is refused and does

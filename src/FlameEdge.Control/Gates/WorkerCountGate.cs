@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
@@ -6,8 +5,7 @@ namespace FlameEdge.Control.Gates;
 /// <summary>Limits the number of workers that run at once. The others wait.</summary>
 /// <param name="limit">Workers at once; at least 1.</param>
 /// <param name="sources">Lists the running workers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WorkerCountGate(int limit, GateSources sources) : IWorkGate
+internal sealed class WorkerCountGate(int limit, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)

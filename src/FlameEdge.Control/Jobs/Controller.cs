@@ -17,7 +17,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="channels">Carries the jobs' <c>spec</c> channels.</param>
 /// <param name="state">The store for the controller's state, in a folder of its own.</param>
 /// <param name="options">The controller's name and timeouts.</param>
-public sealed class Controller(
+internal sealed class Controller(
     IBulletin bulletin,
     IChannelBackend channels,
     IStateStore state,

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>An operator's request for a job.</summary>
-public sealed record DesiredJob
+internal sealed record DesiredJob
 {
     /// <summary>
     /// <c>running</c>, <c>paused</c>, <c>stopped</c> or <c>deleted</c>. <c>previous</c> returns to the former model on live data.

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>
 /// Checks whether an agent can run a role's workers. The controller checks before it places a worker, the agent before it starts one.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Fitness
+internal static class Fitness
 {
     /// <summary>
     /// One sentence for each need that the agent does not meet, such as <c>memory: needs 512 MB, has 256 MB</c>. Empty if the role fits.

@@ -36,7 +36,7 @@ namespace FlameEdge.Control.Fleet;
 [JsonSerializable(typeof(JobSummary))]
 [JsonSerializable(typeof(JsonElement))]
 [JsonSerializable(typeof(System.Text.Json.Nodes.JsonObject))]
-public sealed partial class FleetJson : JsonSerializerContext
+internal sealed partial class FleetJson : JsonSerializerContext
 {
     // No valid message is nested deeper. The limit protects the reader from attacks.
     private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 32 };

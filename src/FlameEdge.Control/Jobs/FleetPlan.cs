@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
@@ -13,8 +12,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="RoundBytes">
 /// Bytes through the broker in a round in which all workers are counted, without resends. Null if the model's size depends on the data.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? RoundBytes)
+internal sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? RoundBytes)
 {
     // The header of a round's settings or of an update, with its packet header.
     private const int HeadBytes = 400;
@@ -103,8 +101,7 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
 /// <param name="Worker">The worker.</param>
 /// <param name="Agent">Its agent; null if no agent can run it.</param>
 /// <param name="Why">Why no agent can run it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlannedWorker(WorkerPlan Worker, string? Agent, string? Why)
+internal sealed record PlannedWorker(WorkerPlan Worker, string? Agent, string? Why)
 {
     /// <inheritdoc cref="PlacementChoice.Outside"/>
     internal string? Outside { get; init; }

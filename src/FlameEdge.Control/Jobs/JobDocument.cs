@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>A job as the controller gives it to agents. Agents fetch it by its SHA-256.</summary>
-public sealed record JobDocument
+internal sealed record JobDocument
 {
     /// <summary>Name of the job.</summary>
     public required string Job { get; init; }
@@ -42,7 +42,7 @@ public sealed record JobDocument
 /// <param name="Dataset">Its dataset.</param>
 /// <param name="Groups">Its group on each channel.</param>
 /// <param name="Attempt">Number of this placement of the worker.</param>
-public sealed record PlacedWorker(
+internal sealed record PlacedWorker(
     string Id,
     string Agent,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Dataset,

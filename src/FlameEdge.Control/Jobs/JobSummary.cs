@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>A short description of a job: its names, its size, and its newest document and checkpoint.</summary>
-public sealed record JobSummary
+internal sealed record JobSummary
 {
     /// <summary>Name of the job in topics.</summary>
     public required string Job { get; init; }

@@ -5,7 +5,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="snapshot">The snapshot with the learned model.</param>
 /// <param name="fetch">Reads a file that the document names.</param>
 /// <exception cref="Diagnostics.ModelMismatchException">The file cannot be built from this job's result.</exception>
-public delegate Task<ReadOnlyMemory<byte>> MakeModel(
+internal delegate Task<ReadOnlyMemory<byte>> MakeModel(
     JobDocument document,
     ReadOnlyMemory<byte> snapshot,
     Func<string, Task<ReadOnlyMemory<byte>>> fetch

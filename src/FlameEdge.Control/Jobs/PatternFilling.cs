@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
@@ -9,8 +8,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Replaces a job's patterns with the datasets that agents have on board, as a controller does.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PatternFilling
+internal static class PatternFilling
 {
     /// <summary>
     /// The job with the datasets and labels that these agents have. Null if its patterns match none, or the job is invalid with them.

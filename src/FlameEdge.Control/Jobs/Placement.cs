@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Topology;
@@ -9,8 +8,7 @@ namespace FlameEdge.Control.Jobs;
 /// Chooses an agent for a worker: by the location of its data, then by capability, then by its group, then by lowest load, then by name.
 /// The same fleet always gives the same result.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Placement
+internal static class Placement
 {
     /// <summary>The best agent for a worker, or why there is none.</summary>
     public static PlacementChoice Choose(JobSpec job, WorkerPlan worker, IReadOnlyList<PlacementOffer> offers) =>
@@ -47,8 +45,7 @@ public static class Placement
 /// <param name="StorageTaken">Bytes of storage that these workers need.</param>
 /// <param name="HasRoom">False if another worker does not fit in the agent's task message.</param>
 /// <param name="Refusal">The agent's reason for refusing this worker; null if it has not refused it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlacementOffer(
+internal sealed record PlacementOffer(
     AgentBirth Birth,
     int Workers = 0,
     long MemoryTaken = 0,
@@ -67,8 +64,7 @@ public sealed record PlacementOffer(
 }
 
 /// <summary>An agent for a worker, or why there is none.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlacementChoice(string? Agent, string? Why)
+internal sealed record PlacementChoice(string? Agent, string? Why)
 {
     /// <summary>Why the agent does not belong to the group that the worker serves; null if it does, or there is no such group.</summary>
     internal string? Outside { get; init; }

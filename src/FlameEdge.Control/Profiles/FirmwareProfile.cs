@@ -5,7 +5,7 @@ namespace FlameEdge.Control.Profiles;
 
 /// <summary>The hardware and limits of a class of gateways, from <c>firmware-profiles/CLASS/profile.json</c>. Immutable.</summary>
 /// <remarks>A <see cref="SensorProfile"/> describes devices that only send data and run no agent.</remarks>
-public sealed record FirmwareProfile
+internal sealed record FirmwareProfile
 {
     /// <summary>The <see cref="Kind"/> of every profile of this type.</summary>
     public const string AgentKind = "agent";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 
 namespace FlameEdge.Control.Profiles;
@@ -8,8 +7,7 @@ namespace FlameEdge.Control.Profiles;
 /// The file is <c>firmware-profiles/CLASS/profile.json</c> with <c>"kind": "sensor"</c>. The firmware publishes its topics, an agent's
 /// <c>telemetry</c> collects them, and <c>flame-edge sensor simulate</c> simulates them.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SensorProfile
+internal sealed record SensorProfile
 {
     /// <summary>The <see cref="Kind"/> of every profile of this type.</summary>
     public const string SensorKind = "sensor";
@@ -66,8 +64,7 @@ public sealed record SensorProfile
 }
 
 /// <summary>A topic a sensor publishes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SensorTopic
+internal sealed record SensorTopic
 {
     /// <summary>The placeholder for the device's name in a topic.</summary>
     public const string DevicePlace = "{device}";
@@ -112,8 +109,7 @@ public sealed record SensorTopic
 /// <summary>A field of a message.</summary>
 /// <param name="Name">JSON path or column.</param>
 /// <param name="Unit">Its unit, such as <c>m/s2</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SensorField(string Name, string Unit)
+internal sealed record SensorField(string Name, string Unit)
 {
     /// <summary>
     /// The quantity that the simulator sends in this field, such as <c>power</c> or <c>humidity</c>, for a device with

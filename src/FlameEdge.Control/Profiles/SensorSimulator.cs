@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 using FlameEdge.Models;
@@ -11,8 +10,7 @@ namespace FlameEdge.Control.Profiles;
 /// state every few seconds, with a severity from slight to clear. With a label topic, the new state is published first. Amplitudes are
 /// those of acceleration in m/s², whatever the field's unit.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SensorSimulator
+internal sealed class SensorSimulator
 {
     /// <summary>The states of the simulated machine.</summary>
     public static readonly IReadOnlyList<string> KnownStates = ["healthy", "imbalance", "bearing", "looseness"];
@@ -171,5 +169,4 @@ public sealed class SensorSimulator
 /// <param name="Topic">Its topic.</param>
 /// <param name="Payload">Its text.</param>
 /// <param name="IsRetained">True for a state, which later subscribers must also receive.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SensorMessage(string Topic, byte[] Payload, bool IsRetained);
+internal sealed record SensorMessage(string Topic, byte[] Payload, bool IsRetained);

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Publishes one worker's events on the job's topic <c>event</c>.</summary>
-public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, AgentId agent) : IJobObserver, IAsyncDisposable
+internal sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, AgentId agent) : IJobObserver, IAsyncDisposable
 {
     private readonly NoticeQueue _queue = new(bulletin, job, agent);
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Topology;
@@ -7,8 +6,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Hosting;
 
 /// <summary>Identifies what must stay the same when a run is resumed: workers, data, model, training and seed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JobFingerprint
+internal static class JobFingerprint
 {
     /// <summary>SHA-256 over workers, groups, datasets, model, training and seed; rounds, deadlines and paths may change.</summary>
     public static string Of(JobPlan plan)

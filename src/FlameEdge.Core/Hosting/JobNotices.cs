@@ -11,7 +11,7 @@ namespace FlameEdge.Hosting;
 /// <summary>
 /// Publishes the summary, the state and the newest round of a job on its topics, and the verdicts of each round as events.
 /// </summary>
-public sealed class JobNotices : IJobObserver, IAsyncDisposable
+internal sealed class JobNotices : IJobObserver, IAsyncDisposable
 {
     private const int ListedInRound = 20;
     private const int VerdictsPerEvent = 100;
@@ -199,7 +199,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 /// <param name="Title">Name of the job, as its author wrote it.</param>
 /// <param name="Rounds">Number of rounds.</param>
 /// <param name="Workers">Number of workers by role.</param>
-public sealed record SpecNotice(string Job, string Title, int Rounds, Dictionary<string, int> Workers);
+internal sealed record SpecNotice(string Job, string Title, int Rounds, Dictionary<string, int> Workers);
 
 /// <summary>The state of a job that <c>run</c> started.</summary>
 /// <param name="State"><c>running</c>, <c>completed</c> or <c>failed</c>.</param>
@@ -207,7 +207,7 @@ public sealed record SpecNotice(string Job, string Title, int Rounds, Dictionary
 /// <param name="Rounds">Number of rounds of the job.</param>
 /// <param name="Run">Name of the run, once it is over.</param>
 /// <param name="Reason">Why it failed, or the doubts about its model.</param>
-public sealed record StateNotice(string State, int Round, int Rounds, string? Run, string? Reason)
+internal sealed record StateNotice(string State, int Round, int Rounds, string? Run, string? Reason)
 {
     /// <summary>The top worker that reports this. The aggregators of several groups may share an agent.</summary>
     public string? Worker { get; init; }
@@ -294,4 +294,4 @@ public sealed record VerdictsEvent(string Event, int Round, IReadOnlyList<Worker
 [JsonSerializable(typeof(StateNotice))]
 [JsonSerializable(typeof(RoundNotice))]
 [JsonSerializable(typeof(VerdictsEvent))]
-public sealed partial class NoticeJson : JsonSerializerContext;
+internal sealed partial class NoticeJson : JsonSerializerContext;

@@ -16,7 +16,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Hosting;
 
 /// <summary>Runs workers of a job in this process until the job is over. If one worker fails, all stop.</summary>
-public sealed class JobRunner(JobSetup setup)
+internal sealed class JobRunner(JobSetup setup)
 {
     /// <summary>The collection that every worker writes to when it starts, except in a simulation.</summary>
     internal const string Incarnations = "incarnations";

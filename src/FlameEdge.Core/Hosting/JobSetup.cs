@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Hosting;
 
 /// <summary>The dependencies and settings that a process needs to run workers of a job.</summary>
-public sealed record JobSetup
+internal sealed record JobSetup
 {
     /// <summary>The job and all its workers.</summary>
     public required JobPlan Plan { get; init; }

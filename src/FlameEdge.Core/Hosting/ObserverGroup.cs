@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Passes everything on to several observers, in their order.</summary>
-public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) : IJobObserver, ISiteResults
+internal sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) : IJobObserver, ISiteResults
 {
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line) => Each(observer => observer.Say(worker, line));

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
@@ -18,8 +17,7 @@ namespace FlameEdge.Models.Loading.Csv;
 /// Immutable; safe for many readers. The file must not change while <see cref="Cells"/> are read. If the model takes windows, a file of raw
 /// samples is cut into windows. Each row is then a window, with the cells and the class of its last sample.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MeasuredFile : IMeasuredRows
+internal sealed class MeasuredFile : IMeasuredRows
 {
     private readonly CsvTable _table;
     private readonly CsvForm _form;

@@ -16,7 +16,7 @@ namespace FlameEdge.Models.Loading;
 /// cache. Equal descriptions give equal datasets, bit for bit, in every process. An instance reads rows from a program's code only once.
 /// </remarks>
 /// <param name="cacheBytes">Memory for shared sources, in bytes; 256 MiB by default.</param>
-public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBytes)
+internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBytes)
 {
     /// <summary>
     /// The default memory for shared sources. MNIST needs 52 MiB; four years of hourly data from nine stations need 33 MiB.

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Models.Loading;
 
 /// <summary>Datasets in files, and generated ones, as a <see cref="DatasetLoader"/> reads them.</summary>
-public sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
+internal sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
 {
     /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>

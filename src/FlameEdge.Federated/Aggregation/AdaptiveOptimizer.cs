@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// there is no bias correction, τ is outside the root, and v uses D, not m.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2</seealso>
-public abstract class AdaptiveOptimizer : ServerOptimizer
+internal abstract class AdaptiveOptimizer : ServerOptimizer
 {
     // Temporaries of one tile stay in the first-level cache and on the stack.
     private const int TileLength = 1024;

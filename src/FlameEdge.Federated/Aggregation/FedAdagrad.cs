@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>The FedAdagrad optimizer, which sums the squared changes: v ← v + D².</summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedAdagrad</seealso>
-public sealed class FedAdagrad : AdaptiveOptimizer
+internal sealed class FedAdagrad : AdaptiveOptimizer
 {
     /// <inheritdoc/>
     /// <remarks>The paper's FedAdagrad has β₁ = 0.</remarks>

@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>The FedAdam optimizer, which keeps a moving average of the squared changes: v ← β₂ v + (1 − β₂) D².</summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedAdam</seealso>
-public sealed class FedAdam : AdaptiveOptimizer
+internal sealed class FedAdam : AdaptiveOptimizer
 {
     private readonly float _beta2;
 

@@ -4,7 +4,7 @@ namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>Federated averaging: x ← x + η D. With η = 1, the next model is the mean of the clients' models.</summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1; η as in Reddi et al. 2021, algorithm 1</seealso>
-public sealed class FedAvg : ServerOptimizer
+internal sealed class FedAvg : ServerOptimizer
 {
     private readonly float _eta;
 

@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>Momentum of the server: u ← β u + D; x ← x + η u, or x ← x + η (D + β u) with Nesterov. No dampening.</summary>
 /// <seealso href="https://arxiv.org/abs/1909.06335">Hsu, Qi and Brown 2019, section 4.3</seealso>
-public sealed class FedAvgM : ServerOptimizer
+internal sealed class FedAvgM : ServerOptimizer
 {
     private readonly float _eta;
     private readonly float _beta;

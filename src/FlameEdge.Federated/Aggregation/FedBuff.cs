@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -13,8 +12,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// limit on staleness is an addition to the paper. Not thread-safe.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1; the factor as in its experiments</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FedBuff
+internal sealed class FedBuff
 {
     private readonly IServerOptimizer _optimizer;
     private readonly IReadOnlyList<LayoutRun> _runs;

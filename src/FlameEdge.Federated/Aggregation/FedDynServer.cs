@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// </summary>
 /// <remarks>N counts all clients, not only those of the round. Otherwise the drift of absent clients would be forgotten.</remarks>
 /// <seealso href="https://arxiv.org/abs/2111.04263">Acar et al. 2021, algorithm 1</seealso>
-public sealed class FedDynServer : ServerOptimizer
+internal sealed class FedDynServer : ServerOptimizer
 {
     private readonly float _alpha;
     private readonly Memory<float> _h;

@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// <param name="layout">The model's layout.</param>
 /// <param name="eta">η of the server, above 0.</param>
 /// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023</seealso>
-public sealed class FedGftServer(ParameterLayout layout, double eta = 1) : IServerOptimizer
+internal sealed class FedGftServer(ParameterLayout layout, double eta = 1) : IServerOptimizer
 {
     private readonly FedAvg _average = new(layout, eta);
     private readonly float[] _terms = new float[FairnessTerms.Count];

@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// <see cref="RoundChange.MeanWork"/> is τ_eff.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2007.07481">Wang et al. 2020, section 4</seealso>
-public sealed class FedNovaServer(ParameterLayout layout) : ServerOptimizer(layout)
+internal sealed class FedNovaServer(ParameterLayout layout) : ServerOptimizer(layout)
 {
     /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model) =>

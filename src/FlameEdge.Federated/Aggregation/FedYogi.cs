@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// 0.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedYogi</seealso>
-public sealed class FedYogi : AdaptiveOptimizer
+internal sealed class FedYogi : AdaptiveOptimizer
 {
     private readonly float _beta2;
 

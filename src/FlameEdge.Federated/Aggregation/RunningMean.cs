@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 
 namespace FlameEdge.Federated.Aggregation;
@@ -10,8 +9,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// After each update, m is the mean of all updates so far. The order of arrival affects only the float32 rounding. Adding the means of
 /// groups with their total counts gives the mean of all. To get the same bits in every order, use <see cref="Parameters.ExactSum"/>.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RunningMean(int length)
+internal sealed class RunningMean(int length)
 {
     private readonly float[] _mean = new float[length];
 

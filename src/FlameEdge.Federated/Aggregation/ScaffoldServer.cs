@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// the model.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1910.06378">Karimireddy et al. 2020, algorithm 1, lines 16 and 17 (equation 5)</seealso>
-public sealed class ScaffoldServer : ServerOptimizer
+internal sealed class ScaffoldServer : ServerOptimizer
 {
     private readonly float _eta;
     private readonly Memory<float> _c;

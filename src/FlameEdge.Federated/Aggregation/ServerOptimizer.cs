@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// The base class of server optimizers. It checks the arguments and averages the model's buffers. A derived class defines the step for
 /// trainable values.
 /// </summary>
-public abstract class ServerOptimizer : IServerOptimizer
+internal abstract class ServerOptimizer : IServerOptimizer
 {
     private readonly IReadOnlyList<LayoutRun> _runs;
     private readonly ParameterLayout _layout;

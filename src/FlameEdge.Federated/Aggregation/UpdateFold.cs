@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>The result of adding an asynchronous update to the buffer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum UpdateFold
+internal enum UpdateFold
 {
     /// <summary>The update is buffered, and the buffer has room for more.</summary>
     Buffered,

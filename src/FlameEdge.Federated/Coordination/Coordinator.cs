@@ -13,7 +13,7 @@ namespace FlameEdge.Federated.Coordination;
 /// aggregator asks for a plan before each round. The coordinator never receives a model. Steps: <c>initialize &gt;&gt; coordinate* &gt;&gt;
 /// leave</c>. Settings of its role: <c>stragglerFactor</c>, <c>longestBackOff</c>, <c>every</c>.
 /// </summary>
-public sealed class Coordinator(RoleContext context) : IRole
+internal sealed class Coordinator(RoleContext context) : IRole
 {
     private const string Collection = "coordination";
 

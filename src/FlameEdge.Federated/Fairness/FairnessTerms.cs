@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Fairness;
@@ -18,8 +17,7 @@ namespace FlameEdge.Federated.Fairness;
 /// <param name="C">Like <paramref name="A"/>, for the rows outside the group.</param>
 /// <param name="D">Like <paramref name="B"/>, for the rows outside the group.</param>
 /// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023: fairness of the global model from statistics of the clients</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct FairnessTerms(double A, double B, double C, double D)
+internal readonly record struct FairnessTerms(double A, double B, double C, double D)
 {
     /// <summary>The number of terms.</summary>
     public const int Count = 4;

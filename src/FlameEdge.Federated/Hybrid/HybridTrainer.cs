@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Hybrid;
 /// Steps: <c>initialize &gt;&gt; join &gt;&gt; (step)* &gt;&gt; finish</c>. Each step receives a model or makes an update.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2305.05118">Daga et al. 2023, hybrid federated learning</seealso>
-public sealed class HybridTrainer(RoleContext context) : IRole
+internal sealed class HybridTrainer(RoleContext context) : IRole
 {
     private GroupLearner? _learner;
     private RingCircle? _circle;

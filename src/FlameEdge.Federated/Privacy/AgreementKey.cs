@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Diagnostics;
@@ -10,8 +9,7 @@ namespace FlameEdge.Federated.Privacy;
 /// </summary>
 /// <remarks>Use a pair for one round only. If a client drops out, its private key is revealed and must protect nothing else.</remarks>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, section 3: key agreement</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AgreementKey : IDisposable
+internal sealed class AgreementKey : IDisposable
 {
     private readonly ECDiffieHellman _pair;
 

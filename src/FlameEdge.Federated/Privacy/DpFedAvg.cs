@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Federated.Aggregation.Robust;
 
@@ -14,8 +13,7 @@ namespace FlameEdge.Federated.Privacy;
 /// updates to stay hidden, as with secure aggregation. Immutable.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1 with w_k = 1</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DpFedAvg
+internal sealed class DpFedAvg
 {
     /// <param name="clip">S, above 0: longer updates are scaled down to it.</param>
     /// <param name="noiseMultiplier">z, at least 0; 0 clips only and gives no privacy.</param>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
@@ -9,8 +8,7 @@ namespace FlameEdge.Federated.Privacy;
 /// Derives a mask from a key: the key stream of AES-256 in counter mode, with eight bytes per number. It is the same on every machine.
 /// </summary>
 /// <seealso href="https://doi.org/10.6028/NIST.SP.800-38A">NIST SP 800-38A, section 6.5</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MaskStream
+internal static class MaskStream
 {
     /// <summary>Bytes of a key.</summary>
     public const int KeyBytes = 32;

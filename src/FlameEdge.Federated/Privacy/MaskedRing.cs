@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
@@ -7,8 +5,7 @@ namespace FlameEdge.Federated.Privacy;
 /// complement.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, section 4: values in Z_R</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MaskedRing
+internal sealed class MaskedRing
 {
     /// <param name="modulusBits">32 or 64.</param>
     /// <param name="fractionBits">f, in 0..modulusBits − 2.</param>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -13,8 +12,7 @@ namespace FlameEdge.Federated.Privacy;
 /// With noise at the server, a round without a quorum releases no model and costs nothing. With noise at the clients, every round counts,
 /// because the updates were sent.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PrivacyBudget
+internal sealed class PrivacyBudget
 {
     private readonly PrivacySpec _spec;
     private readonly RdpAccountant _accountant;

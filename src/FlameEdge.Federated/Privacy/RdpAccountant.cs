@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
@@ -11,8 +9,7 @@ namespace FlameEdge.Federated.Privacy;
 /// removed client. The noise on the sum is σ times the clipping norm. Immutable and thread-safe.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1908.10530">Mironov, Talwar and Zhang 2019, section 3.3</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RdpAccountant
+internal sealed class RdpAccountant
 {
     // Below this noise, the integral takes millions of steps, so the bound without sampling is used. It holds for every rate, and its ε
     // above 200 gives no protection anyway.

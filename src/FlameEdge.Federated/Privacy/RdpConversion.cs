@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>The formula that converts a Rényi divergence to (ε, δ).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RdpConversion
+internal enum RdpConversion
 {
     /// <summary>
     /// ε = rdp + ln((α−1)/α) − (ln δ + ln α)/(α−1): Canonne, Kamath and Steinke 2020, proposition 12, in the form of Balle et al. 2020,

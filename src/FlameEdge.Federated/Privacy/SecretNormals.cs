@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Security.Cryptography;
 
 namespace FlameEdge.Federated.Privacy;
@@ -9,8 +8,7 @@ namespace FlameEdge.Federated.Privacy;
 /// </summary>
 /// <remarks>An attacker who learns a seed could subtract the noise. So this is the only source of randomness that takes no seed.</remarks>
 /// <seealso href="https://doi.org/10.1214/aoms/1177706645">Box and Muller 1958</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SecretNormals
+internal static class SecretNormals
 {
     private const double Unit = 1.0 / (1UL << 53);
 

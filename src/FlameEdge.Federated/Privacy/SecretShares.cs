@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 
@@ -7,16 +6,14 @@ namespace FlameEdge.Federated.Privacy;
 /// <summary>One share of a secret.</summary>
 /// <param name="Index">The index of the share's holder, in 1..255.</param>
 /// <param name="Values">As many bytes as the secret has.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SecretShare(byte Index, byte[] Values);
+internal sealed record SecretShare(byte Index, byte[] Values);
 
 /// <summary>
 /// Shamir's secret sharing: any t shares give the secret, and fewer reveal nothing about it. Each byte uses a polynomial of degree t − 1
 /// over the field of 256 elements.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/359168.359176">Shamir 1979</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SecretShares
+internal static class SecretShares
 {
     /// <summary>Cuts a secret into shares with indices 1..count.</summary>
     /// <param name="secret">Not empty.</param>

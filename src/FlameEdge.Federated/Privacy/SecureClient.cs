@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 
@@ -14,8 +13,7 @@ namespace FlameEdge.Federated.Privacy;
 /// </remarks>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, rounds 0 to 4 without signatures (the broker
 /// authenticates members)</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SecureClient : IDisposable
+internal sealed class SecureClient : IDisposable
 {
     private readonly byte _index;
     private readonly MaskedRing _ring;

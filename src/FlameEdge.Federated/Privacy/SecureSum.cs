@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Federated.Privacy;
@@ -12,8 +11,7 @@ namespace FlameEdge.Federated.Privacy;
 /// uploaded are removed from its partners' updates. Memory: 8 bytes per value, for any number of members. Not thread-safe.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, the server's column</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SecureSum
+internal sealed class SecureSum
 {
     private readonly MaskedRing _ring;
     private readonly ulong[] _sum;

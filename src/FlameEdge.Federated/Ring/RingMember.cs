@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -12,8 +11,7 @@ namespace FlameEdge.Federated.Ring;
 /// links, timeouts and repair. A member that fails midway leaves partial sums, so a repaired ring must start again from each member's own
 /// values. Not thread-safe.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RingMember
+internal sealed class RingMember
 {
     private readonly RingSchedule _schedule;
     private readonly int _position;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
@@ -7,8 +5,7 @@ namespace FlameEdge.Federated.Ring;
 /// the flat values, not the tensors. Every member thus sends 2 (n − 1) / n of the model, regardless of its layers.
 /// </summary>
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RingSchedule
+internal sealed class RingSchedule
 {
     /// <param name="members">
     /// The number of members, at least 1. Their positions are 0..n−1, and the right neighbour has the next position.

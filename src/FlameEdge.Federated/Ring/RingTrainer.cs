@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Ring;
 /// finish</c>. The online member with the lowest name scores the model and reports the rounds.
 /// </summary>
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
-public sealed class RingTrainer(RoleContext context) : IRole
+internal sealed class RingTrainer(RoleContext context) : IRole
 {
     private RingLearner? _learner;
     private RingCircle? _circle;

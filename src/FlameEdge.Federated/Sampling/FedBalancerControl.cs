@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>
@@ -8,8 +6,7 @@ namespace FlameEdge.Federated.Sampling;
 /// happens.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithms 2 (loss threshold), 3 (ratios) and 4 (deadline)</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FedBalancerControl
+internal sealed class FedBalancerControl
 {
     private readonly FedBalancerSettings _settings;
     private readonly List<double> _benefits;

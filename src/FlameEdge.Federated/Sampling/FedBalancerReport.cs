@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.Sampling;
@@ -8,8 +7,7 @@ namespace FlameEdge.Federated.Sampling;
 /// <param name="High">The 80th percentile of the losses.</param>
 /// <param name="SelectedSum">The sum of the losses of the samples that the client trained on.</param>
 /// <param name="SelectedCount">The number of samples that the client trained on, at least 1.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FedBalancerReport(double Low, double High, double SelectedSum, int SelectedCount)
+internal sealed record FedBalancerReport(double Low, double High, double SelectedSum, int SelectedCount)
 {
     /// <summary>True if all numbers are finite and at least one sample was selected.</summary>
     [JsonIgnore]

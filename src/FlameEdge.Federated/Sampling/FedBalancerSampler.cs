@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>The client's side of FedBalancer. It chooses as many samples as fit the deadline, and prefers those with a high loss.</summary>
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithm 1</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FedBalancerSampler
+internal static class FedBalancerSampler
 {
     /// <summary>The number of samples on which a client can train all epochs before its deadline.</summary>
     /// <param name="deadline">The time left until the deadline.</param>

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>FedBalancer's constants; the defaults are those its authors recommend.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FedBalancerSettings
+internal sealed record FedBalancerSettings
 {
     /// <summary>w: rounds between two adjustments, at least 1.</summary>
     public int Window { get; init; } = 20;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>
@@ -12,5 +10,4 @@ namespace FlameEdge.Federated.Sampling;
 /// <param name="Low">The lowest loss of the last round.</param>
 /// <param name="High">The mean of the clients' 80th percentiles in the last round.</param>
 /// <param name="Benefits">The benefits of the latest rounds, which the next adjustment compares; fewer than 2 w.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FedBalancerState(double LossRatio, double DeadlineRatio, double Low, double High, IReadOnlyList<double> Benefits);
+internal sealed record FedBalancerState(double LossRatio, double DeadlineRatio, double Low, double High, IReadOnlyList<double> Benefits);

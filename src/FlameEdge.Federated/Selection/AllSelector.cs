@@ -1,7 +1,7 @@
 namespace FlameEdge.Federated.Selection;
 
 /// <summary>Selects all candidates, sorted by name.</summary>
-public sealed class AllSelector : ISelector
+internal sealed class AllSelector : ISelector
 {
     /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) => Draw.ByName(candidates);

@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Selection;
 /// A client that costs more than the remaining budget is skipped, and the selection continues. It has then waited longest, so it comes
 /// first in the next round.
 /// </remarks>
-public sealed class BudgetSelector : ISelector
+internal sealed class BudgetSelector : ISelector
 {
     private readonly double _budget;
 

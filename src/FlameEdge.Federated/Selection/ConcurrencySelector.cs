@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Selection;
 /// </summary>
 /// <remarks>Stateful: a chosen client is busy until <see cref="Release"/>, or until it is no longer among the candidates.</remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1: concurrency C</seealso>
-public sealed class ConcurrencySelector : ISelector
+internal sealed class ConcurrencySelector : ISelector
 {
     private readonly int _limit;
     private readonly ulong _seed;

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Selection;
 /// <remarks>A client of unknown duration counts as fast enough. Otherwise it would never be measured.</remarks>
 /// <seealso href="https://arxiv.org/abs/1804.08333">Nishio and Yonetani 2019, FedCS: the client selection step, for clients that send in
 /// parallel</seealso>
-public sealed class DeadlineSelector : ISelector
+internal sealed class DeadlineSelector : ISelector
 {
     private readonly int _count;
     private readonly TimeSpan _deadline;

@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Selection;
 /// <param name="ExploitCount">The number of known clients to draw.</param>
 /// <param name="Unexplored">The clients without measured losses. They are drawn in proportion to their speed.</param>
 /// <param name="ExploreCount">The number of unexplored clients to draw.</param>
-public sealed record OortPlan(
+internal sealed record OortPlan(
     IReadOnlyDictionary<Candidate, double> Utilities,
     double? CutOffUtility,
     IReadOnlyList<Candidate> Exploited,

@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Selection;
 /// nearly all clients.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2010.06081">Lai et al. 2021, section 4 and algorithm 1</seealso>
-public sealed class OortSelector : ISelector
+internal sealed class OortSelector : ISelector
 {
     private readonly OortSettings _settings;
     private readonly ulong _seed;

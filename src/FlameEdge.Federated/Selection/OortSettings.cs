@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Selection;
 
 /// <summary>Oort's constants. The defaults come from the paper and its authors.</summary>
-public sealed record OortSettings
+internal sealed record OortSettings
 {
     /// <summary>K, clients per round; at least 1.</summary>
     public required int Count { get; init; }

@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Selection;
 /// sampling are proven for this selection.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1: sample users with probability q</seealso>
-public sealed class PoissonSelector : ISelector
+internal sealed class PoissonSelector : ISelector
 {
     private readonly double _rate;
     private readonly ulong _seed;

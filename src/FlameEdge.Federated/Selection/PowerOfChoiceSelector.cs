@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Selection;
 /// <see cref="Select"/> uses the last known losses (π_rpow-d), and takes clients of unknown loss first.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2010.01243">Cho, Wang and Joshi 2022, section 3.1</seealso>
-public sealed class PowerOfChoiceSelector : ISelector
+internal sealed class PowerOfChoiceSelector : ISelector
 {
     private readonly int _drawn;
     private readonly int _count;

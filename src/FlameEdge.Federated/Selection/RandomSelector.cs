@@ -2,7 +2,7 @@ namespace FlameEdge.Federated.Selection;
 
 /// <summary>Selects a number of clients at random in each round. All sets are equally likely.</summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1: S_t, a random set of m clients</seealso>
-public sealed class RandomSelector : ISelector
+internal sealed class RandomSelector : ISelector
 {
     private readonly int _count;
     private readonly ulong _seed;

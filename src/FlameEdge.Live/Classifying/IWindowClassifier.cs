@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Live.Classifying;
 
 /// <summary>A model that names the class of a window. Not thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IWindowClassifier : IDisposable
+internal interface IWindowClassifier : IDisposable
 {
     /// <summary>The classes that it knows.</summary>
     IReadOnlyList<string> Classes { get; }
@@ -28,5 +25,9 @@ public interface IWindowClassifier : IDisposable
 /// <param name="values">The names of a window's values.</param>
 /// <param name="classes">The classes of the dataset, for a model that does not name its own.</param>
 /// <exception cref="Diagnostics.ModelMismatchException">The bytes are not a model, or the model takes other values.</exception>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public delegate IWindowClassifier OpenClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes);
+internal delegate IWindowClassifier OpenClassifier(
+    byte[] content,
+    string name,
+    IReadOnlyList<string> values,
+    IReadOnlyList<string> classes
+);

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -14,8 +13,7 @@ namespace FlameEdge.Live.Classifying;
 /// them. Thread-safe.
 /// </summary>
 /// <param name="state">The store for the models.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class JobModels(IStateStore state)
+internal sealed class JobModels(IStateStore state)
 {
     private const string Collection = "live_models";
     private readonly IBlobStore _blobs = state.BlobsOf(new WorkerId("live_0"));

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
 
 namespace FlameEdge.Live.Numbers;
 
 /// <summary>A model that predicts measured values for windows, such as a power in kW. It predicts no classes. Not thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface INumberModel : IWindowClassifier
+internal interface INumberModel : IWindowClassifier
 {
     /// <summary>The measured values that the model predicts, with their units.</summary>
     IReadOnlyList<NumberLabel> Labels { get; }
@@ -37,5 +35,4 @@ public interface INumberModel : IWindowClassifier
 /// <summary>A value of an earlier window.</summary>
 /// <param name="Place">The value's index in the window.</param>
 /// <param name="Age">How much earlier that window was.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct OlderValue(int Place, TimeSpan Age);
+internal readonly record struct OlderValue(int Place, TimeSpan Age);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Hosting.Monitoring;
@@ -7,8 +6,7 @@ namespace FlameEdge.Hosting.Monitoring;
 /// <param name="Devices">Number of devices by condition: <c>normal</c>, <c>alarm</c>, <c>silent</c> or <c>paused</c>.</param>
 /// <param name="Alarms">Number of devices with an alarm, by its kind.</param>
 /// <param name="Windows">Windows since the monitors began, by dataset.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LiveFigures(
+internal sealed record LiveFigures(
     IReadOnlyDictionary<string, int> Devices,
     IReadOnlyDictionary<string, int> Alarms,
     IReadOnlyDictionary<string, long> Windows

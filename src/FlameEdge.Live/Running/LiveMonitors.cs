@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
@@ -18,8 +17,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Hosting.Monitoring;
 
 /// <summary>The monitors of an agent. They evaluate sensor data as it arrives, and publish states and alarms.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LiveMonitors : IAsyncDisposable
+internal sealed class LiveMonitors : IAsyncDisposable
 {
     // After a longer stall of this loop, missing messages do not count as silence.
     private static readonly TimeSpan s_longestStall = TimeSpan.FromSeconds(5);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Journal;
@@ -10,8 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Live;
 
 /// <summary>The services that monitors need from their agent.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MonitorHost
+internal sealed record MonitorHost
 {
     /// <summary>The agent that runs the monitors.</summary>
     public required AgentId Agent { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
@@ -9,8 +8,7 @@ namespace FlameEdge.Live.Settings;
 /// <summary>The result of reading the section <c>monitors</c>.</summary>
 /// <param name="Monitors">The valid monitors.</param>
 /// <param name="Refused">The rejected monitors, each with its invalid key.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IReadOnlyList<MonitorRefusal> Refused)
+internal sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IReadOnlyList<MonitorRefusal> Refused)
 {
     /// <summary>The maximum number of monitors. Further ones are rejected.</summary>
     public const int MaximumCount = 32;
@@ -111,8 +109,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
 /// <summary>An invalid key in a monitor's settings.</summary>
 /// <param name="Key">Its path, such as <c>monitors[0].silentAfter</c>.</param>
 /// <param name="Why">What is wrong and what would be right.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MonitorRefusal(string Key, string Why)
+internal sealed record MonitorRefusal(string Key, string Why)
 {
     internal MonitorRefusal(SpecProblem problem)
         : this(problem.Key, problem.Why) => Text = SettingsItem.TextOf(problem);

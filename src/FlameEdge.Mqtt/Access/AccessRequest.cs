@@ -1,12 +1,10 @@
 using System.Collections.ObjectModel;
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>The members of a fleet that need rights at a broker, and their jobs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AccessRequest
+internal sealed record AccessRequest
 {
     /// <summary>The first level of every topic.</summary>
     public string Prefix { get; init; } = "flameedge";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
@@ -8,8 +7,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Makes the list of rights that agents, controllers, operators, people and sensors need, and no others.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AccessRules
+internal static class AccessRules
 {
     private static readonly string[] s_agentNotices = ["alive", "birth", "state", "metrics", "event"];
     private static readonly string[] s_jobNotices = ["spec", "state", "round", "event"];

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>The broker products for which rights can be written.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AccessWriters
+internal static class AccessWriters
 {
     /// <summary>The writers of all products, by product name.</summary>
     public static IReadOnlyDictionary<string, IAccessWriter> All { get; } =

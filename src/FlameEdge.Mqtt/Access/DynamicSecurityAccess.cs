@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 
@@ -8,8 +7,7 @@ namespace FlameEdge.Mqtt.Access;
 /// Writes commands for mosquitto's dynamic security plugin. Each user gets one role and one client, without a password, because
 /// certificates identify users.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DynamicSecurityAccess : IAccessWriter
+internal sealed class DynamicSecurityAccess : IAccessWriter
 {
     /// <summary>The topic on which the plugin receives commands.</summary>
     public const string CommandTopic = "$CONTROL/dynamic-security/v1";

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>Writes rights in the form of a broker product.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IAccessWriter
+internal interface IAccessWriter
 {
     /// <summary>The product's name, as <c>--broker-type</c> takes it.</summary>
     string Product { get; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -8,8 +7,7 @@ namespace FlameEdge.Mqtt.Identity;
 
 /// <summary>A request for a certificate.</summary>
 /// <param name="Name">The agent, operator, controller or broker: the certificate's common name, and with mutual TLS its MQTT user.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record IdentityRequest(string Name)
+internal sealed record IdentityRequest(string Name)
 {
     private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");

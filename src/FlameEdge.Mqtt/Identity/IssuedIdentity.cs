@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Mqtt.Identity;
 
 /// <summary>A certificate that an authority has issued.</summary>
@@ -11,8 +9,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// <param name="Hosts">The host names and addresses in the certificate.</param>
 /// <param name="CertificateFile">The path of the certificate.</param>
 /// <param name="KeyFile">The path of the key; null for a former certificate, whose key is gone.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record IssuedIdentity(
+internal sealed record IssuedIdentity(
     string Name,
     string Serial,
     DateTimeOffset Issued,

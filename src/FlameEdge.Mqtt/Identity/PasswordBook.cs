@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -14,8 +13,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// read for every check, so a change applies from the next connect on.
 /// </remarks>
 /// <param name="path">The file.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PasswordBook(string path)
+internal sealed class PasswordBook(string path)
 {
     // A hash takes tens of milliseconds, which slows down guessing.
     private const int Iterations = 100_000;

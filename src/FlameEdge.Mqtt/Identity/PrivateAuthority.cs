@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Diagnostics;
@@ -12,8 +11,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// issued/NAME.pem, NAME.key     the present certificate of NAME and its key
 /// issued/former/NAME.SERIAL.pem certificates that were replaced, or whose device was retired; they stay valid until they expire
 /// </code></remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PrivateAuthority
+internal sealed class PrivateAuthority
 {
     /// <summary>The longest lifetime of a certificate, which is also the lifetime of the authority.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromDays(3650);

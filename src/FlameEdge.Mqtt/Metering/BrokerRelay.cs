@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
@@ -12,8 +11,7 @@ namespace FlameEdge.Mqtt.Metering;
 /// A TCP relay in front of any broker. It counts every byte of every client in both directions, including MQTT headers and pings.
 /// </summary>
 /// <remarks>It works only without TLS, because encrypted bytes cannot be classified. TCP headers are not counted.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BrokerRelay : IAsyncDisposable
+internal sealed class BrokerRelay : IAsyncDisposable
 {
     private const int PieceBytes = 16 * 1024;
     private static readonly TimeSpan s_acceptPause = TimeSpan.FromSeconds(1);

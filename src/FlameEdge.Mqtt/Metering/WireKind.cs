@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Mqtt.Metering;
 
 /// <summary>The purpose of bytes on an MQTT connection.</summary>
@@ -7,8 +5,7 @@ namespace FlameEdge.Mqtt.Metering;
 /// <c>data</c>, <c>here</c>, <c>notice</c>, <c>session</c> (connecting, subscribing, acknowledging), <c>keep-alive</c>, or <c>other</c>.
 /// </param>
 /// <param name="Channel">The channel of <c>data</c> and <c>here</c>; empty elsewhere.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct WireKind(string Name, string Channel = "")
+internal readonly record struct WireKind(string Name, string Channel = "")
 {
     /// <summary>Connecting, subscribing, acknowledging, leaving.</summary>
     public static WireKind Session { get; } = new("session");

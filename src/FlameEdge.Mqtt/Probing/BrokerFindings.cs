@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -6,8 +5,7 @@ using System.Text.Json.Serialization;
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>The results of <c>flame-edge broker probe</c>. Their JSON file can be used as a broker profile.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BrokerFindings
+internal sealed record BrokerFindings
 {
     /// <summary>Version of MQTT that the broker uses: <c>5</c> or <c>3.1.1</c>.</summary>
     public required string Protocol { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Topology.Reading;
@@ -10,8 +9,7 @@ namespace FlameEdge.Mqtt.Probing;
 /// <remarks>
 /// It needs the right to write and read <c>{prefix}/fleet/{name}/probe/#</c>, which the operators of an access list have.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BrokerProbe
+internal sealed class BrokerProbe
 {
     /// <summary>Subscriptions tried in one session.</summary>
     public const int ManySubscriptions = 200;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
@@ -18,8 +17,7 @@ namespace FlameEdge.Onnx.Inspection;
 /// The loss is Σ output × a random weight, so any model can be checked without data. Single precision and kinks (rectifiers, maxima) make a
 /// measured slope inexact. A wrong gradient is wrong at every step size, so the check uses the best of several step sizes.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GradientCheck : IDisposable
+internal sealed class GradientCheck : IDisposable
 {
     /// <summary>The largest accepted relative error of a slope. Errors from single precision and kinks alone stay below it.</summary>
     public const double Tolerance = 0.05;
@@ -237,8 +235,7 @@ public sealed class GradientCheck : IDisposable
 /// <param name="Computed">The slope according to the gradient; 0 if no gradient reaches the tensor.</param>
 /// <param name="Measured">The slope measured by changing the tensor's values.</param>
 /// <param name="Error">The difference as a share of the computed slope, or of 1 % of the model's steepest slope if that is larger.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SlopeReport(string Name, double Computed, double Measured, double Error)
+internal sealed record SlopeReport(string Name, double Computed, double Measured, double Error)
 {
     /// <summary>True if the computed and the measured slope agree within the tolerance.</summary>
     public bool IsRight => Error <= GradientCheck.Tolerance;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
@@ -13,8 +12,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>Reads what an ONNX file contains, without running it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ModelInspection
+internal static class ModelInspection
 {
     /// <summary>Describes the file at <paramref name="path"/>. If the model cannot be trained, the report gives the reason.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a supported model.</exception>

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>Describes the content of an ONNX file and which parts of it can be trained.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ModelReport
+internal sealed record ModelReport
 {
     /// <summary>The file's name.</summary>
     public required string Name { get; init; }
@@ -48,8 +46,7 @@ public sealed record ModelReport
 /// <param name="Name">The name of the input or output.</param>
 /// <param name="Type">The element type, such as <c>float</c> or <c>int64</c>.</param>
 /// <param name="Shape">The sizes. An open size is a name or <c>?</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ValueReport(string Name, string Type, IReadOnlyList<string> Shape);
+internal sealed record ValueReport(string Name, string Type, IReadOnlyList<string> Shape);
 
 /// <summary>A node of a model's graph.</summary>
 /// <param name="Name">The name of the node, or of its first output if the node has no name.</param>
@@ -57,8 +54,7 @@ public sealed record ValueReport(string Name, string Type, IReadOnlyList<string>
 /// <param name="Shape">The sizes of the first output, with a name or <c>?</c> for an open size. Null if the shape is unknown.</param>
 /// <param name="Tensors">The stored tensors that this node is the first to use.</param>
 /// <param name="Gradient">Whether a gradient can pass through the node.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeReport(
+internal sealed record NodeReport(
     string Name,
     string Operator,
     IReadOnlyList<string>? Shape,
@@ -70,12 +66,10 @@ public sealed record NodeReport(
 /// <param name="Name">The name of the tensor.</param>
 /// <param name="Shape">The sizes of its axes.</param>
 /// <param name="Use">What training does with the tensor.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TensorReport(string Name, IReadOnlyList<long> Shape, TensorUse Use);
+internal sealed record TensorReport(string Name, IReadOnlyList<long> Shape, TensorUse Use);
 
 /// <summary>What training does with a stored tensor.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum TensorUse
+internal enum TensorUse
 {
     /// <summary>Training does not change the tensor.</summary>
     Constant,
@@ -88,8 +82,7 @@ public enum TensorUse
 }
 
 /// <summary>Whether a gradient can pass through a node of a model.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum GradientSupport
+internal enum GradientSupport
 {
     /// <summary>No gradient is needed, because the node is not between a trainable tensor and the outputs.</summary>
     NotNeeded,

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Onnx.OnlyScoring;
@@ -12,8 +11,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Makes the ONNX model of a job from its learned values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ForwardModel
+internal static class ForwardModel
 {
     /// <summary>Returns the bytes of the model's ONNX file.</summary>
     /// <param name="job">The job, which must name a model.</param>

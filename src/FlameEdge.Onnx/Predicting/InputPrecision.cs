@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -7,8 +6,7 @@ namespace FlameEdge.Onnx.Predicting;
 /// Finds columns whose values are so large, relative to their deviation, that a predictor's float32 inputs lose precision. Training reads
 /// the columns as doubles.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class InputPrecision
+internal static class InputPrecision
 {
     // RelativeError is half a unit in the last place of a float32. Tolerable is the error in a standardized value that should not affect a
     // network.

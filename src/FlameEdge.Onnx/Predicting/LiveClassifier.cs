@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
@@ -10,8 +9,7 @@ using FlameEdge.Telemetry.Media;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Uses the <c>predictor.onnx</c> of a job on live data.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
+internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 {
     // The class of a window whose error is above an autoencoder's limit. Answers reserve the word "unusual".
     private const string Anomaly = "anomaly";

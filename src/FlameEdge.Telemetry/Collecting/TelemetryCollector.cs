@@ -22,7 +22,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="feed">The sensors' messages.</param>
 /// <param name="state">The store for the rows.</param>
 /// <param name="tell">Receives one line for each kind of rejected or lost data, for logs and events.</param>
-public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
+internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
 {
     /// <summary>
     /// The number of windows that a live site needs for the common scale. Fewer windows would describe only a short moment.

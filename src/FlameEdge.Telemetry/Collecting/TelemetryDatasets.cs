@@ -15,7 +15,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="collector">The collector; null if nothing is collected.</param>
 /// <param name="patience">The timeout for waiting for rows.</param>
 /// <param name="files">Reads the datasets that are not collected.</param>
-public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files)
+internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files)
     : IDescribedDatasets,
         IFollowedDatasets
 {

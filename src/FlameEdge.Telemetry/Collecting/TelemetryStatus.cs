@@ -8,7 +8,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="Messages">Messages since the start.</param>
 /// <param name="Dropped">Messages and windows since the start that were not used, by reason, such as <c>malformed</c>.</param>
 /// <param name="Gaps">Windows that were discarded because messages were missing.</param>
-public sealed record TelemetryStatus(
+internal sealed record TelemetryStatus(
     string Name,
     int Rows,
     IReadOnlyDictionary<string, int> RowsByClass,

@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>The in-memory backend keeps the contract.</summary>
 public sealed class MemoryChannelTests : ChannelContract
 {
-    protected override ValueTask<IChannelBench> SetUpAsync() => ValueTask.FromResult<IChannelBench>(new MemoryBench());
+    private protected override ValueTask<IChannelBench> SetUpAsync() => ValueTask.FromResult<IChannelBench>(new MemoryBench());
 
     private sealed class MemoryBench : IChannelBench
     {

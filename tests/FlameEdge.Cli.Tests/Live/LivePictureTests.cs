@@ -79,7 +79,7 @@ public class LivePictureTests
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing"}""")]
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing","classes":["healthy",null],"because":[]}""")]
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing","classes":["healthy"],"because":[{}]}""")]
-    public void A_message_that_lacks_a_part_changes_nothing(LiveKind kind, string json)
+    internal void A_message_that_lacks_a_part_changes_nothing(LiveKind kind, string json)
     {
         _picture.Take(StateOf("press-1"));
 

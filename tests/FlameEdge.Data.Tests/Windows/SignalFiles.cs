@@ -10,7 +10,7 @@ public abstract class SignalFiles : TemporaryFiles
 {
     private int _files;
 
-    protected DatasetLoader Loader { get; } = new();
+    private protected DatasetLoader Loader { get; } = new();
 
     /// <summary>Rows whose x counts from a number on, one for each letter, which is its class.</summary>
     protected static IEnumerable<string> Counting(string classes, int first = 0) => classes.Select((name, row) => $"{first + row},{name}");

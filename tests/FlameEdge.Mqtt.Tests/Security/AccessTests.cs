@@ -148,6 +148,16 @@ public sealed class DynamicSecurityTests : AccessContract
     }
 
     private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+
+    private async Task<IReadOnlyList<string>> GiveRightsAsync(int port)
+    {
+        await using var store = await DynamicSecurityStore.ConnectAsync(
+            Identities.OptionsOf("admin", port),
+            "admin",
+            CancellationToken.None
+        );
+        return await store.GiveAsync(Rules.Users, CancellationToken.None);
+    }
 }
 
 /// <summary>The very same rights at the embedded broker.</summary>

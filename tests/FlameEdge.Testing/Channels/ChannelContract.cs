@@ -14,7 +14,7 @@ public abstract class ChannelContract : IAsyncLifetime
     private readonly List<Seat> _seats = [];
     private IChannelBench? _bench;
 
-    protected IChannelBench Bench => _bench ?? throw new InvalidOperationException("the bench is not set up");
+    private protected IChannelBench Bench => _bench ?? throw new InvalidOperationException("the bench is not set up");
 
     public async ValueTask InitializeAsync() => _bench = await SetUpAsync();
 
@@ -314,7 +314,7 @@ public abstract class ChannelContract : IAsyncLifetime
     }
 
     /// <summary>An empty world, or a skip that says why there is none.</summary>
-    protected abstract ValueTask<IChannelBench> SetUpAsync();
+    private protected abstract ValueTask<IChannelBench> SetUpAsync();
 
     protected static byte[] Bytes(int length, int seed) => SeededBytes.Of(length, seed);
 
@@ -336,14 +336,14 @@ public abstract class ChannelContract : IAsyncLifetime
             Body = new ReadOnlySequence<byte>(body),
         };
 
-    protected async Task<Seat> SitAsync(ChannelEndpoint endpoint, long samples = 0)
+    private protected async Task<Seat> SitAsync(ChannelEndpoint endpoint, long samples = 0)
     {
         var seat = await Seat.TakeAsync(await Bench.BackendAsync(endpoint.Agent), endpoint, samples);
         _seats.Add(seat);
         return seat;
     }
 
-    protected async Task<(Seat Aggregator, Seat[] Trainers)> SitAsync(Fleet fleet, int trainerCount)
+    private protected async Task<(Seat Aggregator, Seat[] Trainers)> SitAsync(Fleet fleet, int trainerCount)
     {
         var aggregator = await SitAsync(fleet.AggregatorEnd());
         var trainers = await Task.WhenAll(Enumerable.Range(0, trainerCount).Select(index => SitAsync(fleet.TrainerEnd(index))));

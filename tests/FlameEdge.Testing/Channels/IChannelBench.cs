@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Testing.Channels;
 
 /// <summary>What a backend needs to be put through the contract: an empty world in which agents can be started.</summary>
-public interface IChannelBench : IAsyncDisposable
+internal interface IChannelBench : IAsyncDisposable
 {
     /// <summary>Bytes around which a message changes from one packet to several.</summary>
     int ChunkBytes { get; }

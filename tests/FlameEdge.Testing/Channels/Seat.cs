@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Testing.Channels;
 
 /// <summary>A channel with somebody on it who reads: what happened is kept and can be waited for, always within a bound.</summary>
-public sealed class Seat : IAsyncDisposable
+internal sealed class Seat : IAsyncDisposable
 {
     /// <summary>What a wait may take on a machine that many share; a test that passes takes a fraction of it.</summary>
     public static readonly TimeSpan Bound = Eventually.Limit;

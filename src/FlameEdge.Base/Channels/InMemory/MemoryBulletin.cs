@@ -10,7 +10,7 @@ namespace FlameEdge.Channels.InMemory;
 /// <summary>A bulletin board within one process. It stores retained notices and, for tests, can record all notices.</summary>
 /// <param name="timeProvider">The clock for the timeout of <see cref="ReadAsync"/>.</param>
 /// <param name="isRecording">True to keep every notice in <see cref="Posted"/>. For tests only, because the list has no limit.</param>
-public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRecording = false) : IBulletin
+internal sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRecording = false) : IBulletin
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<BulletinTopic, Bulletin> _retained = [];

@@ -3,7 +3,7 @@ namespace FlameEdge.Channels.InMemory;
 /// <summary>Channels within one process, for tests and the smallest runs.</summary>
 /// <param name="hub">Connects all backends that share it.</param>
 /// <param name="mailboxCapacity">Messages a role may leave unread before its senders wait.</param>
-public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 4096) : IChannelBackend
+internal sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 4096) : IChannelBackend
 {
     private readonly Lock _gate = new();
     private readonly List<MemoryChannel> _opened = [];

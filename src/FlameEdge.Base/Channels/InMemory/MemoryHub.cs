@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels.InMemory;
 
 /// <summary>Connects the in-memory channels of a process. Thread-safe.</summary>
-public sealed class MemoryHub
+internal sealed class MemoryHub
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), MemoryGroup> _groups = [];

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace FlameEdge.Channels.Presence;
@@ -7,8 +6,7 @@ namespace FlameEdge.Channels.Presence;
 /// <param name="Host">Host name or address.</param>
 /// <param name="Port">Port.</param>
 /// <param name="Fingerprint">SHA-256 of its certificate. Missing if the fleet's own authority issued the certificate.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerAddress(
+internal sealed record PeerAddress(
     string Host,
     int Port,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Fingerprint = null

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Files;
@@ -9,7 +8,7 @@ namespace FlameEdge.Channels.Presence;
 /// <param name="Session">Random name of this run of the program.</param>
 /// <param name="Connection">Number of the connection in this run, from 1.</param>
 /// <param name="State"><c>online</c> or <c>lost</c>. The broker posts <c>lost</c> if the connection breaks.</param>
-public sealed record AliveNote(string Session, int Connection, string State)
+internal sealed record AliveNote(string Session, int Connection, string State)
 {
     /// <summary>The state of an agent that is up.</summary>
     public const string Online = "online";
@@ -39,8 +38,7 @@ public sealed record AliveNote(string Session, int Connection, string State)
 /// <param name="Session">Session of its agent.</param>
 /// <param name="Incarnation">Number of this run of the worker.</param>
 /// <param name="Samples">Number of rows that it learns from.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HereNote(string Session, long Incarnation, long Samples)
+internal sealed record HereNote(string Session, long Incarnation, long Samples)
 {
     /// <summary>The address at which its agent accepts connections from other agents.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -71,8 +69,7 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
 [JsonSerializable(typeof(AliveNote))]
 [JsonSerializable(typeof(HereNote))]
 [JsonSerializable(typeof(GivenUpdate))]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class PresenceJson : JsonSerializerContext
+internal sealed partial class PresenceJson : JsonSerializerContext
 {
     // A valid note has a few dozen bytes, so much longer input is rejected.
     private const int MaximumBytes = 1024;

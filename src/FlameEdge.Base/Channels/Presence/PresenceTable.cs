@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Presence;
@@ -12,8 +11,7 @@ namespace FlameEdge.Channels.Presence;
 /// changed session starts a grace period, which ends with a departure unless the same or a newer run appears. If a newer run appears while
 /// the older one counts as present, there is an arrival without a departure.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PresenceTable(
+internal sealed class PresenceTable(
     ChannelEndpoint endpoint,
     PresenceOptions options,
     TimeProvider time,

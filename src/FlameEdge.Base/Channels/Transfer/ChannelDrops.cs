@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The number of dropped packets, by reason.</summary>
@@ -7,12 +5,10 @@ namespace FlameEdge.Channels.Transfer;
 /// <param name="Strangers">From a worker that the plan does not put on this channel, or from the wrong agent.</param>
 /// <param name="Stale">From an older run, or meant for one.</param>
 /// <param name="Early">From a worker that has left, or whose arrival has not been seen yet. The sender will repeat the packet.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ChannelDrops(long Malformed, long Strangers, long Stale, long Early);
+internal readonly record struct ChannelDrops(long Malformed, long Strangers, long Stale, long Early);
 
 /// <summary>A channel that reports its dropped packets and its peak buffer use.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IChannelDiagnostics
+internal interface IChannelDiagnostics
 {
     /// <summary>The number of dropped packets, by reason.</summary>
     ChannelDrops Drops { get; }

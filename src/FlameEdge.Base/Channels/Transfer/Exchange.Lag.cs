@@ -4,7 +4,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Channels.Transfer;
 
 /// <content>Keeps a sender from flooding a slow line. The caller carries the notes, on a path that no model blocks.</content>
-public sealed partial class Exchange
+internal sealed partial class Exchange
 {
     private readonly Backlogs _backlogs = new();
 

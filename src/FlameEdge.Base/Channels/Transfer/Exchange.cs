@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -15,8 +14,7 @@ namespace FlameEdge.Channels.Transfer;
 /// Thread-safe. It uses only its port and time provider, so tests need no network or real clock. The caller reports arrivals and
 /// departures. Sends that are awaited one after the other keep their order; concurrent sends may not.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class Exchange : IAsyncDisposable
+internal sealed partial class Exchange : IAsyncDisposable
 {
     private static readonly TimeSpan s_tickPeriod = TimeSpan.FromMilliseconds(50);
 

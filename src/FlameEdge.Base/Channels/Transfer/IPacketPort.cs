@@ -1,12 +1,10 @@
 using System.Buffers;
-using System.ComponentModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>Carries packets for an <see cref="Exchange"/>. It may lose, repeat and reorder them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IPacketPort
+internal interface IPacketPort
 {
     /// <summary>The largest packet that the port currently carries, in bytes.</summary>
     int MaximumPacketBytes { get; }

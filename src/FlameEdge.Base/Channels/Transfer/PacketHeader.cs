@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.IO.Hashing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -20,8 +19,7 @@ namespace FlameEdge.Channels.Transfer;
 /// The MQTT topic names the sender, so the header has no name.
 /// <see cref="Read"/> checks all lengths against each other before any memory is allocated for them.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PacketHeader
+internal readonly record struct PacketHeader
 {
     /// <summary>Bytes of the header.</summary>
     public const int Size = 96;

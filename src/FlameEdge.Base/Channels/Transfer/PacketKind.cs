@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>What a packet does in a transfer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum PacketKind : byte
+internal enum PacketKind : byte
 {
     /// <summary>A whole message: head, then body. Answered by a receipt.</summary>
     Whole = 1,
@@ -40,8 +37,7 @@ public enum PacketKind : byte
 }
 
 /// <summary>Why a receiver will never take a message.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RefusalReason : byte
+internal enum RefusalReason : byte
 {
     /// <summary>The message exceeds the receiver's limit on assembled bytes.</summary>
     TooLarge = 1,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -11,8 +10,7 @@ namespace FlameEdge.Models.Description;
 /// <remarks>
 /// Forward the bytes that the merging worker wrote, and never serialize them again: their hash identifies the description.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DescriptionText
+internal static class DescriptionText
 {
     /// <summary>The maximum size of a description or a report in bytes, the same as for a coordinator's plan.</summary>
     public const int MaxBytes = 8 << 20;

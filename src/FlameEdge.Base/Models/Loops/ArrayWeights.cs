@@ -2,7 +2,7 @@ namespace FlameEdge.Models.Loops;
 
 /// <summary>Weights in named arrays. An array takes a tensor of any shape that has its length.</summary>
 /// <param name="arrays">The arrays, which are changed in place.</param>
-public sealed class ArrayWeights(IReadOnlyDictionary<string, float[]> arrays) : IWeights
+internal sealed class ArrayWeights(IReadOnlyDictionary<string, float[]> arrays) : IWeights
 {
     /// <inheritdoc/>
     public IReadOnlyList<WeightTensor> Tensors { get; } =

@@ -8,7 +8,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// The upper half of a binary32 after rounding to nearest, ties to even: 8 significant bits over the whole range of float32, subnormals
 /// kept.
 /// </summary>
-public sealed class BFloat16Values : ValueFormat
+internal sealed class BFloat16Values : ValueFormat
 {
     private const uint Magnitude = 0x7FFF_FFFF;
     private const uint Infinity = 0x7F80_0000;

@@ -9,7 +9,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// becomes infinite, which a
 /// reader refuses.
 /// </summary>
-public sealed class Float16Values : ValueFormat
+internal sealed class Float16Values : ValueFormat
 {
     /// <inheritdoc/>
     public override string Name => "float16";

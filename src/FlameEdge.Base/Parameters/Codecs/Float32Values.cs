@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>Uncompressed values: IEEE 754 binary32, little-endian.</summary>
-public sealed class Float32Values : ValueFormat
+internal sealed class Float32Values : ValueFormat
 {
     /// <inheritdoc/>
     public override string Name => "float32";

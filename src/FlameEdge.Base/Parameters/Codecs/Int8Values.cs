@@ -9,7 +9,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// Encodes blocks of a float32 scale and one signed byte per value. The scale is max|x| / 127, the code is x / scale rounded half to even,
 /// and a value decodes to code · scale. Codes lie in [-127, 127]; a block of zeros has scale 0. The last block may be shorter.
 /// </summary>
-public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
+internal sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
 {
     /// <summary>The default block length. Its scales add 1.6 % to the size of the codes.</summary>
     public const int UsualBlock = 256;

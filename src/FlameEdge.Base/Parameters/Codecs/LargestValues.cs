@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>Finds the indices of the k largest magnitudes in a long buffer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LargestValues
+internal static class LargestValues
 {
     private const uint Magnitude = 0x7FFF_FFFF;
 

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.ComponentModel;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Parameters.Codecs;
@@ -12,8 +11,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// <param name="Codec">The low byte is the value format. Each higher bit marks a further step of the codec.</param>
 /// <param name="Signature">The signature of the model that the values belong to.</param>
 /// <param name="Count">The number of values in the whole model, even if the payload carries only some of them.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signature, ulong Count)
+internal readonly record struct PayloadHeader(ushort Codec, ModelSignature Signature, ulong Count)
 {
     /// <summary>The length of the header in bytes.</summary>
     public const int Bytes = 48;

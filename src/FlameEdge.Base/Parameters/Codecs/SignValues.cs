@@ -10,7 +10,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// for x ≥ 0; the lowest bit comes first, and unused bits are 0. The encoding error belongs in the next update (error feedback).
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1901.09847">Karimireddy et al. 2019, algorithm 1, with a scale per block</seealso>
-public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
+internal sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
 {
     /// <summary>The default block length. Its scales add 0.8 % to the size of the bits.</summary>
     public const int UsualBlock = 4096;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads a job in FlameEdge's format from its YAML or JSON syntax tree (docs/job-file.md).</summary>
-public static class JobReader
+internal static class JobReader
 {
     /// <summary>Reads the job; null if it has problems. Overrides and parameters change <paramref name="root"/> in place.</summary>
     /// <param name="root">The file's tree.</param>

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Checks;
 
 /// <summary>Computes the length of a job's longest topic from the lengths of its names.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TopicLength
+internal static class TopicLength
 {
     /// <summary>The maximum length of a topic, in bytes. Some brokers refuse longer topics.</summary>
     public const int Limit = 256;

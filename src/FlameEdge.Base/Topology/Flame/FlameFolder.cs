@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Topology.Checks;
 using FlameEdge.Topology.Reading;
 
@@ -9,8 +8,7 @@ namespace FlameEdge.Topology.Flame;
 /// <c>datasets.json</c>.
 /// </summary>
 /// <seealso href="https://github.com/cisco-open/flame"/>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FlameFolder
+internal static class FlameFolder
 {
     /// <summary>The file that identifies a Flame job folder.</summary>
     public const string SchemaFile = "schema.json";

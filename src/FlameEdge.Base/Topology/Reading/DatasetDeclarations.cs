@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads an agent's list of the datasets that it has on board. The syntax is that of job files.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DatasetDeclarations
+internal static class DatasetDeclarations
 {
     /// <summary>Reads the datasets by name, and reports faults to <paramref name="problems"/>.</summary>
     /// <param name="list">The dataset entries, written like <c>datasets</c> in a job file.</param>

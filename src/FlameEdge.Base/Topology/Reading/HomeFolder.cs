@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Resolves paths that begin with <c>~</c>. Shells expand it only at the start of a word on the command line.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class HomeFolder
+internal static class HomeFolder
 {
     /// <summary>
     /// Resolves <c>~/x</c> in the user's home folder. Other paths are unchanged. So is <c>~/x</c> if <paramref name="folder"/> contains a

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
@@ -10,8 +9,7 @@ namespace FlameEdge.Topology.Reading;
 /// Reads text files that people edit. Notepad and PowerShell add a byte-order mark, and PowerShell 5 writes UTF-16. JSON readers refuse
 /// both.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JsonFile
+internal static class JsonFile
 {
     /// <summary>The text of a file as UTF-8 without a byte-order mark.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>

@@ -1,5 +1,4 @@
 using System.Collections;
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -9,8 +8,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>
 /// Checks JSON files that are deserialized directly into a type. Its errors name JSON keys, while the serializer's errors name .NET types.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JsonKeys
+internal static class JsonKeys
 {
     private const int LongestShown = 40;
 

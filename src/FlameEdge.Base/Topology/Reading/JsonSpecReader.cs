@@ -7,7 +7,7 @@ namespace FlameEdge.Topology.Reading;
 /// Reads strict JSON into a <see cref="SpecNode"/> with positions. Trailing commas are rejected, and comments are allowed only as <c>//</c>
 /// keys.
 /// </summary>
-public static class JsonSpecReader
+internal static class JsonSpecReader
 {
     /// <summary>The maximum depth of nesting.</summary>
     public const int MaxDepth = 64;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads the bytes of a job's files. A failure is reported as a problem with the file's name, and is never thrown.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SpecFile
+internal static class SpecFile
 {
     /// <summary>The maximum file size, in bytes. It is enough for a million datasets with all of Flame's metadata.</summary>
     public const long MaxBytes = 1 << 30;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>A value from the command line that overrides the file's value: <c>--set rounds.count=3</c>.</summary>
-public sealed record SpecOverride(string Path, SpecNode Value);
+internal sealed record SpecOverride(string Path, SpecNode Value);
 
 /// <summary>Puts overrides into a tree before it is bound, so that they are checked like everything else.</summary>
 internal static class SpecOverrides

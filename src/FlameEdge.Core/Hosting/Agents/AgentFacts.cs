@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>An agent's properties, from measurements and from local and remote configuration. A change replaces the whole record.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AgentFacts
+internal sealed record AgentFacts
 {
     /// <summary>The birth message that the agent publishes. The agent sets the incarnation itself.</summary>
     public required AgentBirth Birth { get; init; }

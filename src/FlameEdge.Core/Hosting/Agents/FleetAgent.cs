@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Members;
@@ -21,8 +20,7 @@ namespace FlameEdge.Hosting.Agents;
 /// the agent, the controller and the broker.
 /// </summary>
 /// <remarks>An instance runs once. It stores everything important before it acts, so it may be killed at any moment.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class FleetAgent : IDisposable
+internal sealed partial class FleetAgent : IDisposable
 {
     private static readonly TimeSpan s_turn = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_rereadBound = TimeSpan.FromSeconds(2);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
@@ -16,8 +15,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>The dependencies and settings of a fleet agent.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FleetAgentSetup
+internal sealed record FleetAgentSetup
 {
     /// <summary>The agent's properties at its start.</summary>
     public required AgentFacts Facts { get; init; }

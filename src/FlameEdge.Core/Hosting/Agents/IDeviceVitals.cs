@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Measures the current load of the gateway and of this process.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IDeviceVitals
+internal interface IDeviceVitals
 {
     /// <summary>Reads the figures. Those that the system does not provide are null.</summary>
     DeviceVitals Measure();
@@ -14,5 +11,4 @@ public interface IDeviceVitals
 /// <param name="MemoryBytes">The resident memory of the process.</param>
 /// <param name="Processor">Share of all cores that the process has used since the last measurement, from 0 to 1.</param>
 /// <param name="TemperatureCelsius">The processor's temperature.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct DeviceVitals(long? MemoryBytes, double? Processor, double? TemperatureCelsius);
+internal readonly record struct DeviceVitals(long? MemoryBytes, double? Processor, double? TemperatureCelsius);

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>The folders of an agent's jobs. Each submission of a job has one, with its own state store.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IJobFolders
+internal interface IJobFolders
 {
     /// <summary>The submissions that have a folder.</summary>
     IReadOnlyList<JobKey> List();
@@ -25,8 +23,7 @@ public interface IJobFolders
 /// <summary>A submission of a job.</summary>
 /// <param name="Job">The job.</param>
 /// <param name="Generation">The identifier of the submission: 12 hex digits.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct JobKey(JobId Job, string Generation)
+internal readonly record struct JobKey(JobId Job, string Generation)
 {
     /// <inheritdoc/>
     public override string ToString() => $"{Job}.{Generation}";

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
 /// <summary>The base class of the clients' parts of algorithms. It checks the arguments and knows which values are trainable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class ClientCorrection : IClientCorrection
+internal abstract class ClientCorrection : IClientCorrection
 {
     private readonly List<StateVector> _state = [];
 

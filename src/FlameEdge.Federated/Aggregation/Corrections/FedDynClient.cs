@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -7,8 +6,7 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 /// <summary>The client's part of dynamic regularization: gradient − g + α (y − θ), and afterwards g ← g − α (y − θ).</summary>
 /// <remarks>The paper's argmin of the local problem is what the local steps approach. Goes with <see cref="FedDynServer"/>.</remarks>
 /// <seealso href="https://arxiv.org/abs/2111.04263">Acar et al. 2021, algorithm 1</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FedDynClient : ClientCorrection
+internal sealed class FedDynClient : ClientCorrection
 {
     private readonly Memory<float> _gradient;
 

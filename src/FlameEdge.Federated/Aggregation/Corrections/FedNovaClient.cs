@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -12,8 +11,7 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 /// The local rule must be SGD without Nesterov. Goes with <see cref="FedNovaServer"/>.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2007.07481">Wang et al. 2020, section 4, equations 8 and 9</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FedNovaClient : ClientCorrection
+internal sealed class FedNovaClient : ClientCorrection
 {
     private readonly double _momentum;
     private readonly double _pull;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
 /// <summary>
@@ -9,8 +7,7 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 /// Trainers offer these terms through <see cref="Topology.TrainingSpec.Proximal"/> and <see cref="Models.IGradientCorrection"/>, so the
 /// algorithm is the same on every runtime. Not thread-safe; use one per client.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IClientCorrection
+internal interface IClientCorrection
 {
     /// <summary>Strength of the pull towards the received model; 0 for none. The trainer is opened with it.</summary>
     double Proximal { get; }

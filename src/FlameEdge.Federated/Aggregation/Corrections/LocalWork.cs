@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
 /// <summary>The result of a client's local training in one round.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly ref struct LocalWork
+internal readonly ref struct LocalWork
 {
     /// <summary>The model that the client received.</summary>
     public required ReadOnlySpan<float> Received { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -12,8 +11,7 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 /// <see cref="ScaffoldServer"/>.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1910.06378">Karimireddy et al. 2020, algorithm 1, equations 3 and 4</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScaffoldClient : ClientCorrection
+internal sealed class ScaffoldClient : ClientCorrection
 {
     private readonly double _learningRate;
     private readonly Memory<float> _own;

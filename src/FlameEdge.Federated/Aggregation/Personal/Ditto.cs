@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
@@ -13,8 +12,7 @@ namespace FlameEdge.Federated.Aggregation.Personal;
 /// which <see cref="Begin"/> writes. The shared model is trained as usual. Not thread-safe; use one per client.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2012.04221">Li et al. 2021, algorithm 1</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Ditto
+internal sealed class Ditto
 {
     private readonly ParameterLayout _layout;
     private readonly float[] _personal;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Personal;
@@ -9,8 +8,7 @@ namespace FlameEdge.Federated.Aggregation.Personal;
 /// </summary>
 /// <remarks>Not thread-safe; use one per client. On the server, the personal layers keep their initial values.</remarks>
 /// <seealso href="https://arxiv.org/abs/1912.00818">Arivazhagan et al. 2019, FedPer, algorithms 1 and 2</seealso>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LocalHeads
+internal sealed class LocalHeads
 {
     private readonly ParameterLayout _layout;
     private readonly List<ParameterEntry> _personal;

@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// and the last pick is not merely the lowest index.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1802.07927">El Mhamdi, Guerraoui and Rouault 2018, the Bulyan rule; n ≥ 4f + 3</seealso>
-public sealed class Bulyan : IRobustRule
+internal sealed class Bulyan : IRobustRule
 {
     private readonly int _attackers;
 

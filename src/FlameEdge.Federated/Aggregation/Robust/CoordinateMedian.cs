@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// same weight.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 1</seealso>
-public sealed class CoordinateMedian : IRobustRule
+internal sealed class CoordinateMedian : IRobustRule
 {
     /// <inheritdoc/>
     public int MinimumCount => 1;

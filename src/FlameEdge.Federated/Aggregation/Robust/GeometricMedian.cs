@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// Each step reads the updates twice. It ends when no value moves by more than the tolerance, or after the given number of steps.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1912.13445">Pillutla, Kakade and Harchaoui 2022, algorithm 2</seealso>
-public sealed class GeometricMedian : IRobustRule
+internal sealed class GeometricMedian : IRobustRule
 {
     private readonly IReadOnlyList<long>? _weights;
     private readonly double _smoothing;

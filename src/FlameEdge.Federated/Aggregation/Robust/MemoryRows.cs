@@ -3,7 +3,7 @@ using System.Numerics.Tensors;
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>Updates that are already in memory.</summary>
-public sealed class MemoryRows : IUpdateRows
+internal sealed class MemoryRows : IUpdateRows
 {
     private readonly IReadOnlyList<ReadOnlyMemory<float>> _rows;
 

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1703.02757">Blanchard et al. 2017, section 4 (Krum) and section 5 (Multi-Krum); n ≥ 2f +
 /// 3</seealso>
-public sealed class MultiKrum : IRobustRule
+internal sealed class MultiKrum : IRobustRule
 {
     private readonly int _attackers;
     private readonly int _kept;

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// <summary>The mean of the updates after their norms are limited to C. Each update is multiplied by min(1, C / ‖update‖₂).</summary>
 /// <remarks>If updates are added to a running sum, it is enough to call <see cref="Clip"/> on each one.</remarks>
 /// <seealso href="https://arxiv.org/abs/1911.07963">Sun et al. 2019, norm clipping</seealso>
-public sealed class NormClipping : IRobustRule
+internal sealed class NormClipping : IRobustRule
 {
     private readonly double _limit;
     private readonly IReadOnlyList<long>? _weights;

@@ -4,7 +4,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// The mean of each value over all updates, without its b smallest and b largest entries. All updates have the same weight.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 2 and algorithm 1</seealso>
-public sealed class TrimmedMean : IRobustRule
+internal sealed class TrimmedMean : IRobustRule
 {
     private readonly int _trim;
 

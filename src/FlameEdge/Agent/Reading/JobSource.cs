@@ -9,14 +9,14 @@ namespace FlameEdge.Agent.Reading;
 /// <param name="Plan">The job with all its workers; null if the job was rejected.</param>
 /// <param name="Found">Problems and notes, for standard error.</param>
 /// <param name="Text">The file's tree with overrides and parameters applied; null for a folder in Flame's format.</param>
-public sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Text);
+internal sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Text);
 
 /// <summary>
 /// Reads a job from a JSON file, a folder that holds one, or a folder in Flame's format. Also reads YAML if a YAML reader is given.
 /// </summary>
 /// <param name="yaml">Reads YAML (text, file, problems); null in the agent, which reads only JSON.</param>
 /// <param name="kinds">The program's own kinds.</param>
-public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml, KindCatalog kinds)
+internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml, KindCatalog kinds)
 {
     private readonly string[] _names = yaml is null ? ["job.json"] : ["job.yaml", "job.yml", "job.json"];
 

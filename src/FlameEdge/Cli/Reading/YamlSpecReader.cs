@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Reading;
 /// Reads YAML into a <see cref="SpecNode"/>, event by event. Rejects anchors, aliases, tags and multiple documents, because they are
 /// ambiguous or can grow without limit.
 /// </summary>
-public static class YamlSpecReader
+internal static class YamlSpecReader
 {
     /// <summary>
     /// The maximum length of a text, in characters. A job with tens of thousands of gateways fits, and parsing takes at most a second.

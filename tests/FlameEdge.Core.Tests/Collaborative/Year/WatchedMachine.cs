@@ -134,11 +134,18 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     }
 
     // A live site only follows its dataset.
-    Task<DataReport?> IDescribedDatasets.SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    Task<DescribedRows> IDescribedDatasets.LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+    Task<DataReport?> IDescribedDatasets.SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
-    Task<DataDescription> IDescribedDatasets.CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+    Task<DescribedRows> IDescribedDatasets.LoadAsync(
+        DatasetSpec dataset,
+        DataDescription? description,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
+
+    Task<DataDescription> IDescribedDatasets.CompleteAsync(
+        DatasetSpec dataset,
+        DataDescription description,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
 }

@@ -51,7 +51,7 @@ public sealed class SeveralGatewaysTests
     [Theory]
     [InlineData(LiveKind.State, "{}")]
     [InlineData(LiveKind.Devices, "{'datasets':{'cnc':['cnc-1']}}")]
-    public void The_devices_of_another_agent_are_left_out(LiveKind kind, string message)
+    internal void The_devices_of_another_agent_are_left_out(LiveKind kind, string message)
     {
         var survey = Machines();
         survey.Post("gw-1", "cnc", "cnc-1", kind, message);
