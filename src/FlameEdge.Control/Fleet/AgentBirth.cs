@@ -20,6 +20,9 @@ public sealed record AgentBirth
     /// <summary>Program and version, such as <c>flame-edge-agent 0.1.0 (linux-x64, native)</c>.</summary>
     public required string Version { get; init; }
 
+    /// <summary>Programs with different protocol numbers do not train together. A missing number counts as 0.</summary>
+    public int Protocol { get; init; }
+
     /// <summary>The first eight digits of FlameEdge's commit. Missing before 0.3.0, and in a build without Git.</summary>
     public string? Commit { get; init; }
 

@@ -23,6 +23,9 @@ internal sealed record ControllerBirth
     /// <summary>Program and version.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Programs with different protocol numbers do not train together. A missing number counts as 0.</summary>
+    public int Protocol { get; init; }
+
     /// <summary>Abilities that older controllers lack: <c>retired-config</c>. Missing before 0.5.0.</summary>
     public IReadOnlyList<string>? Supports { get; init; }
 

@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Diagnostics;
 using MQTTnet;
 
 namespace FlameEdge.Benchmarks.Recorded;
@@ -86,6 +87,7 @@ internal sealed class RecordedAgents(int count) : IDisposable
             Agent = Name(number),
             Incarnation = 1,
             Version = "recorded",
+            Protocol = Protocol.Number,
             Hardware = new()
             {
                 Architecture = "arm64",

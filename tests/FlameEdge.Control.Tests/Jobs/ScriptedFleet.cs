@@ -6,6 +6,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -75,6 +76,7 @@ internal sealed class ScriptedFleet
             Agent = agent,
             Incarnation = 1,
             Version = "test",
+            Protocol = Protocol.Number,
             Hardware = new()
             {
                 Architecture = "x64",

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Problems;
+using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -55,6 +56,7 @@ internal sealed record ControllerParts(
             Epoch = Core.Epoch,
             Session = Options.Session,
             Version = Options.Version,
+            Protocol = Protocol.Number,
             Supports = [RetiredConfig.Question],
         };
 

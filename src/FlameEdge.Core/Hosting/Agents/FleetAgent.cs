@@ -93,6 +93,7 @@ internal sealed partial class FleetAgent : IDisposable
         _core.Facts.Birth with
         {
             Incarnation = _core.Incarnation,
+            Protocol = Protocol.Number,
             Session = _session,
             AliveSession = (_setup.Bulletin as IRepairingBulletin)?.Session,
             Supports =
