@@ -1,11 +1,8 @@
 using System.Reflection;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
-using FlameEdge.Channels;
 using FlameEdge.Cli;
 using FlameEdge.Collaborative.Streams;
-using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
 using FlameEdge.Federated;
 using FlameEdge.Hosting;
 using FlameEdge.LiteDb;
@@ -17,8 +14,6 @@ using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Tasklets.Messages;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Torch;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -29,9 +24,6 @@ namespace FlameEdge.Reference.Tests;
 /// </summary>
 internal static class ApiPages
 {
-    private const string Infrastructure =
-        "Types that are marked as *infrastructure* connect the parts of FlameEdge. Most programs never name them.";
-
     // What programs begin with; the other namespaces follow by name.
     private static readonly string[] s_first =
     [
@@ -44,12 +36,18 @@ internal static class ApiPages
         "FlameEdge.Parameters",
     ];
 
-    // Of the core's hundreds of types those that programs are made of.
-    private static readonly (string Task, Type[] Types)[] s_tasks =
+    private static readonly (string Task, Type[] Types)[] s_firstTasks =
     [
-        ("read a job", [typeof(JobReader), typeof(Expansion), typeof(JobPlan)]),
-        ("run a job", [typeof(JobRunner), typeof(JobSetup), typeof(StandardRoles), typeof(IJobObserver)]),
-        ("read its results", [typeof(JobResult), typeof(RoundResult), typeof(WorkerVerdict)]),
+        ("learn from files or rows", [typeof(FlameEdgeJob), typeof(FlameEdgeResult)]),
+        ("predict with a model", [typeof(FlameEdgeModel), typeof(Prediction)]),
+        ("run an agent in your service", [typeof(FlameEdgeServices), typeof(FlameEdgeBuilder)]),
+        ("predict with a job's current version", [typeof(CurrentModel)]),
+        ("submit jobs and watch alarms", [typeof(FlameEdgeClient)]),
+    ];
+
+    private static readonly (string Task, Type[] Types)[] s_laterTasks =
+    [
+        ("read a job's results", [typeof(JobResult), typeof(RoundResult), typeof(WorkerVerdict)]),
         (
             "write a role of your own",
             [typeof(RoleCatalog), typeof(IRole), typeof(RoleContext), typeof(Step), typeof(Chain), typeof(SynchronousTrainer)]
@@ -58,7 +56,6 @@ internal static class ApiPages
         ("bring rows of your own", [typeof(Dataset), typeof(IBatchSource)]),
         ("train with a loop of your own", [typeof(OwnTrainer), typeof(TrainerSite), typeof(TrainerRound), typeof(IWeights)]),
         ("train with an engine of your own", [typeof(IEngine), typeof(ITrainer)]),
-        ("read and post messages of a fleet", [typeof(IBulletin), typeof(BulletinTopic), typeof(JobStatus), typeof(AgentState)]),
     ];
 
     /// <summary>The packages in the order of their use, with an assembly each.</summary>
@@ -81,7 +78,7 @@ internal static class ApiPages
     /// <summary>The public types of all packages, without nested ones.</summary>
     public static IEnumerable<Type> AllTypes => Packages.Values.SelectMany(TypesOf);
 
-    /// <summary>The types that guides, samples and templates use. The pages mark all others as infrastructure.</summary>
+    /// <summary>The types that guides, samples and templates use.</summary>
     public static HashSet<Type> ForUsers { get; } = FindForUsers();
 
     private static Assembly Core => typeof(JobRunner).Assembly;
@@ -91,22 +88,15 @@ internal static class ApiPages
     {
         var page = new Markdown("Types and members for C#", "the XML comments in src");
         page.Paragraph("[csharp.md](../../csharp.md) shows how to use FlameEdge in a program.");
-        page.Heading(2, "Types to begin with");
-        page.Paragraph("The guides and samples use these types.");
-        foreach (var (package, assembly) in Packages.Where(static package => TypesOf(package.Value).Any(ForUsers.Contains)))
-        {
-            page.Heading(3, $"In the package {package}");
-            var rows =
-                from type in TypesOf(assembly).Where(ForUsers.Contains)
-                let file = assembly == Core ? PartOf(type.Namespace!) : package // Ours have a namespace.
-                select (string[])[$"[{NameOf(type)}]({file}.md{Markdown.Anchor(NameOf(type))})", FirstSentence(ApiType.Summary(type))];
-            page.Table(["type", "what it is"], [.. rows]);
-        }
-
+        page.Heading(2, "For a first program");
+        page.Paragraph("These types are in the package `FlameEdge`.");
+        AddTasks(page, s_firstTasks);
+        page.Heading(2, "For your own roles, rows and engines");
+        AddTasks(page, s_laterTasks);
         page.Heading(2, "All types");
         page.Paragraph(
-            $"These pages list all public types of each package. {Infrastructure} The package `FlameEdge` also brings "
-                + "`FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and `FlameEdge.LiteDb`."
+            "These pages list the public types of each package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, "
+                + "`FlameEdge.Onnx` and `FlameEdge.LiteDb`. [One list](../../api/FlameEdge.txt) has all their members."
         );
         page.Table(
             ["package", "what it is for"],
@@ -121,43 +111,14 @@ internal static class ApiPages
         var assembly = Packages[package];
         var page = new Markdown(package, "the XML comments in src");
         page.Paragraph(Description(assembly));
-        var isCore = assembly == Core;
-        if (isCore)
-        {
-            page.Paragraph("Most programs need only a few of these types:");
-            page.Table(
-                ["to", "use"],
-                [
-                    .. s_tasks.Select(task =>
-                        (string[])
-                            [
-                                task.Task,
-                                string.Join(
-                                    ", ",
-                                    task.Types.Select(type => $"[{type.Name}]({PartOf(type.Namespace!)}.md{Markdown.Anchor(type.Name)})")
-                                ),
-                            ]
-                    ),
-                ]
-            ); // Ours have a namespace.
-        }
-
-        page.Paragraph(Infrastructure);
         page.Table(
-            ["namespace", "types to begin with", "infrastructure"],
+            ["namespace", "types"],
             [
                 .. Namespaces(assembly)
-                    .Select(group =>
-                        (string[])
-                            [
-                                $"[{group.Key}]({(isCore ? $"{PartOf(group.Key)}.md" : string.Empty)}{Markdown.Anchor(group.Key)})",
-                                NamesOf(group.Where(ForUsers.Contains)),
-                                NamesOf(group.Except(ForUsers)),
-                            ]
-                    ),
+                    .Select(group => (string[])[$"[{group.Key}]({PageOf(group.First())}{Markdown.Anchor(group.Key)})", NamesOf(group)]),
             ]
         );
-        AddTypes(page, isCore ? [] : Namespaces(assembly));
+        AddTypes(page, assembly == Core ? [] : Namespaces(assembly));
         return page.ToString();
     }
 
@@ -165,7 +126,7 @@ internal static class ApiPages
     public static string WritePart(string part)
     {
         var page = new Markdown(part, "the XML comments in src");
-        page.Paragraph($"A part of [FlameEdge.Core](FlameEdge.Core.md). {Infrastructure}");
+        page.Paragraph("A part of [FlameEdge.Core](FlameEdge.Core.md).");
         AddTypes(page, Namespaces(Core).Where(group => PartOf(group.Key) == part));
         return page.ToString();
     }
@@ -178,7 +139,7 @@ internal static class ApiPages
         // Guides reach results and extension methods without a type's name.
         var unnamed = TypesOf(Packages["FlameEdge"])
             .Where(static type => type.Namespace == "FlameEdge" || type == typeof(FlameEdgeServices));
-        return [.. named, .. unnamed, .. s_tasks.SelectMany(static task => task.Types)];
+        return [.. named, .. unnamed, .. s_laterTasks.SelectMany(static task => task.Types)];
     }
 
     private static IEnumerable<Type> TypesOf(Assembly assembly) =>
@@ -189,8 +150,14 @@ internal static class ApiPages
     private static string NamesOf(IEnumerable<Type> types) =>
         string.Join(", ", types.Select(NameOf).Distinct().Order(StringComparer.Ordinal));
 
-    private static string FirstSentence(string text) =>
-        text.IndexOf(". ", StringComparison.Ordinal) is > 0 and var at ? text[..(at + 1)] : text;
+    // A type of ours has a namespace.
+    private static string PageOf(Type type) =>
+        $"{Packages.FirstOrDefault(package => package.Value == type.Assembly && package.Value != Core).Key ?? PartOf(type.Namespace!)}.md";
+
+    private static void AddTasks(Markdown page, (string Task, Type[] Types)[] tasks) =>
+        page.Table(["to", "use"], [.. tasks.Select(static task => (string[])[task.Task, string.Join(", ", task.Types.Select(LinkTo))])]);
+
+    private static string LinkTo(Type type) => $"[{NameOf(type)}]({PageOf(type)}{Markdown.Anchor(NameOf(type))})";
 
     private static IReadOnlyList<IGrouping<string, Type>> Namespaces(Assembly assembly) =>
         [
@@ -213,7 +180,7 @@ internal static class ApiPages
             foreach (var type in group.OrderByDescending(ForUsers.Contains).ThenBy(static type => type.Name, StringComparer.Ordinal))
             {
                 page.Heading(3, NameOf(type));
-                page.Paragraph(ForUsers.Contains(type) ? ApiType.Summary(type) : $"*Infrastructure.* {ApiType.Summary(type)}".TrimEnd());
+                page.Paragraph(ApiType.Summary(type));
                 page.Code("csharp", ApiType.Write(type));
             }
         }

@@ -1,8 +1,6 @@
-using System.ComponentModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
-using System.Text.Json.Serialization;
 
 namespace FlameEdge.Reference.Tests;
 
@@ -65,26 +63,21 @@ internal static class ApiType
             : null;
 
     private static IEnumerable<MemberInfo> MembersOf(Type type) =>
-        type.IsEnum ? type.GetFields(BindingFlags.Public | BindingFlags.Static)
-        : typeof(JsonSerializerContext).IsAssignableFrom(type) ? []
-        : type.GetMembers(Declared)
-            .Where(member =>
-                IsSeen(member)
-                && !s_ofRecords.Contains(member.Name)
-                && !member.IsDefined(typeof(ObsoleteAttribute))
-                && member.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never
-            )
-            .OrderBy(member =>
-                member switch
-                {
-                    FieldInfo => 0,
-                    ConstructorInfo => 1,
-                    PropertyInfo => 2,
-                    EventInfo => 3,
-                    _ => 4,
-                }
-            )
-            .ThenBy(member => member.MetadataToken);
+        type.IsEnum
+            ? type.GetFields(BindingFlags.Public | BindingFlags.Static)
+            : type.GetMembers(Declared)
+                .Where(member => IsSeen(member) && !s_ofRecords.Contains(member.Name))
+                .OrderBy(member =>
+                    member switch
+                    {
+                        FieldInfo => 0,
+                        ConstructorInfo => 1,
+                        PropertyInfo => 2,
+                        EventInfo => 3,
+                        _ => 4,
+                    }
+                )
+                .ThenBy(member => member.MetadataToken);
 
     private static bool IsSeen(MemberInfo member) =>
         member switch

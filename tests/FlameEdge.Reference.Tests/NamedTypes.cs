@@ -14,6 +14,9 @@ internal static partial class NamedTypes
     public static IEnumerable<string> Read() =>
         s_folders
             .SelectMany(static folder => FilesIn(Path.Combine(SharedData.RepositoryRoot, folder)))
+            .Concat(
+                SourceTree.Projects.Select(static project => Path.Combine(SourceTree.Root, "src", project, "README.md")).Where(File.Exists)
+            )
             .Append(Path.Combine(SharedData.RepositoryRoot, "README.md"))
             .SelectMany(static path =>
                 Path.GetExtension(path) switch

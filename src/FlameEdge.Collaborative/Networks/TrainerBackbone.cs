@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Networks;
 /// Owns its trainer and never trains it. Open the trainer without frozen tensors, because they are outside the layout and the hash would
 /// miss them.
 /// </remarks>
-internal sealed class TrainerBackbone : IBackbone
+public sealed class TrainerBackbone : IBackbone
 {
     private readonly ITrainer _trainer;
     private readonly IGradientPass _pass;

@@ -54,5 +54,6 @@ internal static class CoreLayers
     public static IEnumerable<string> Inside(string path) =>
         new DirectoryInfo(path).EnumerateDirectories().Select(static folder => folder.Name).Except(["bin", "obj"]);
 
-    private static string? OnlyFolderOf(string project) => project.Split('.') is [_, not ("Base" or "Core") and var part] ? part : null;
+    private static string? OnlyFolderOf(string project) =>
+        Projects.ContainsKey(project) && project.Split('.') is [_, not ("Base" or "Core") and var part] ? part : null;
 }

@@ -2,9 +2,9 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Tests.Layering;
+namespace FlameEdge.Reference.Tests;
 
-/// <summary>The core's public surface is listed; its diff is read.</summary>
+/// <summary>One file lists the public API of all packages, so its diff shows each change.</summary>
 public class PublicSurfaceTests
 {
     private const BindingFlags Declared =
@@ -28,7 +28,7 @@ public class PublicSurfaceTests
     [Fact]
     public void The_public_surface_is_the_one_that_is_listed()
     {
-        string[] surface = [.. CoreLayers.Types.Where(static type => type.IsVisible).SelectMany(Lines).Order(StringComparer.Ordinal)];
+        string[] surface = [.. ApiPages.AllTypes.SelectMany(Lines).Order(StringComparer.Ordinal)];
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
             Directory.CreateDirectory(Path.GetDirectoryName(s_list)!);
@@ -49,7 +49,7 @@ public class PublicSurfaceTests
     {
         var name = $"{type.Namespace}.{Name(type)}";
         yield return $"{name} : {Kind(type)}";
-        if (typeof(Delegate).IsAssignableFrom(type) || typeof(System.Text.Json.Serialization.JsonSerializerContext).IsAssignableFrom(type))
+        if (typeof(Delegate).IsAssignableFrom(type))
         {
             yield break;
         }
@@ -57,6 +57,11 @@ public class PublicSurfaceTests
         foreach (var member in type.GetMembers(Declared).Where(member => !s_ofRecords.Contains(member.Name) && Text(member) is not null))
         {
             yield return $"{name}.{Text(member)}";
+        }
+
+        foreach (var line in type.GetNestedTypes().SelectMany(Lines))
+        {
+            yield return line;
         }
     }
 

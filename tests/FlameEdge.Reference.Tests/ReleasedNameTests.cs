@@ -5,39 +5,37 @@ using FlameEdge.Cli;
 using FlameEdge.Running;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Reference.Tests.Released;
+namespace FlameEdge.Reference.Tests;
 
-/// <summary>Scripts and job files of a release find their commands, options and keys. The reference data lists them.</summary>
+/// <summary>Scripts and job files of the last release find their commands, options and keys. The reference data lists them.</summary>
 [Trait("Category", "Golden")]
 public sealed class ReleasedNameTests
 {
-    public static TheoryData<string> Releases => ["b2d5782f"];
+    private const string Release = "b2d5782f";
 
-    [Theory]
-    [MemberData(nameof(Releases))]
-    public void Both_programs_have_each_verb_and_option(string release)
+    [Fact]
+    public void Both_programs_have_each_verb_and_option()
     {
         var tool = FlameEdgeHost.Verbs(FlameEdgeHost.PartsOf(null, null));
         var agent = AgentHost.Verbs(HostParts.Of(null, null));
 
-        Assert.All(File.ReadAllLines(Listed(release, "cli-flame-edge.txt")), line => Assert.True(Has(tool, line)));
-        Assert.All(File.ReadAllLines(Listed(release, "cli-agent.txt")), line => Assert.True(Has(agent, line)));
+        Assert.All(File.ReadAllLines(Listed("cli-flame-edge.txt")), line => Assert.True(Has(tool, line)));
+        Assert.All(File.ReadAllLines(Listed("cli-agent.txt")), line => Assert.True(Has(agent, line)));
     }
 
-    [Theory]
-    [MemberData(nameof(Releases))]
-    public void A_job_file_has_each_key(string release)
+    [Fact]
+    public void A_job_file_has_each_key()
     {
-        var released = KeysOf(Listed(release, "job.schema.json"));
+        var released = KeysOf(Listed("job.schema.json"));
 
         Assert.Contains("/rounds/deadline", released);
         Assert.Empty(released.Except(KeysOf(Path.Combine(SharedData.RepositoryRoot, "docs", "job.schema.json"))));
     }
 
-    private static string Listed(string release, string file)
+    private static string Listed(string file)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        return SharedData.Path("release", release, "surface", file);
+        return SharedData.Path("release", Release, "surface", file);
     }
 
     // Lines are such as "(root) verb job" and "job show option --out <DIR>".
