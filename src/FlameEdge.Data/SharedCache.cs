@@ -33,16 +33,6 @@ internal sealed class SharedCache(long budgetBytes)
         }
     }
 
-    /// <summary>The value of a key, if it is computed and still kept.</summary>
-    public T? Find<T>(string key)
-        where T : class
-    {
-        lock (_gate)
-        {
-            return _entries.GetValueOrDefault(key) is { Value.IsValueCreated: true } entry ? (T)entry.Value.Value : null;
-        }
-    }
-
     /// <summary>Like <see cref="Get"/>, but also finds a value that has left the cache while others still hold it.</summary>
     public T GetShared<T>(string key, Func<T> make, Func<T, long> sizeBytes)
         where T : class

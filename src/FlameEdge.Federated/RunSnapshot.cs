@@ -26,10 +26,6 @@ internal static class RunSnapshot
 
     private const int LargestHead = 256 << 20;
 
-    /// <summary>Takes a snapshot of the newest committed round of <paramref name="worker"/>; null if it has none.</summary>
-    public static async Task<byte[]?> TakeAsync(IStateStore state, WorkerId worker, CancellationToken cancellationToken) =>
-        (await new SnapshotSource(state, worker).TakeAsync(cancellationToken))?.ToArray();
-
     /// <summary>
     /// Restores a snapshot into a worker's state before the worker starts. A state that is at the same round or later stays unchanged.
     /// </summary>
@@ -135,17 +131,6 @@ internal static class RunSnapshot
     /// <exception cref="PayloadException">The content is not a snapshot.</exception>
     public static IReadOnlyList<RoundResult> RoundsOf(ReadOnlyMemory<byte> content) =>
         [.. Split(content, "the tool").Head.Rounds.Values.Select(ReadRound).OrderBy(static round => round.Round)];
-
-    /// <summary>The run and the last committed round of a snapshot.</summary>
-    /// <exception cref="PayloadException">The content is not a snapshot, or belongs to another worker.</exception>
-    public static (string Run, int Round) StandingOf(WorkerId worker, ReadOnlyMemory<byte> content)
-    {
-        var checkpoint = FederatedJson.Read(
-            JsonSerializer.SerializeToUtf8Bytes(Read(worker, content).Head.Checkpoint, FederatedJson.Default.JsonElement),
-            FederatedJson.Default.Checkpoint
-        );
-        return (checkpoint.Run, checkpoint.Round);
-    }
 
     /// <summary>The tensors of the user's module; null for other models, and if an agent before 0.5.0 has taken the snapshot.</summary>
     /// <exception cref="PayloadException">The content is not a snapshot.</exception>

@@ -34,14 +34,8 @@ internal sealed class TakenSnapshot
     /// <summary>The snapshot's documents.</summary>
     public SnapshotText Text { get; }
 
-    /// <summary>The length of the whole snapshot, in bytes.</summary>
-    public int Length => checked(Text.Length + ModelBytes);
-
     /// <summary>The length of the model and of the workers' copy, in bytes. Both follow the documents.</summary>
     public int ModelBytes => checked(_model.Length + (_held?.Length ?? 0));
-
-    /// <summary>Joins the parts into one array.</summary>
-    public byte[] ToArray() => ToSequence().ToArray();
 
     /// <summary>The whole snapshot. The model is not copied.</summary>
     public ReadOnlySequence<byte> ToSequence()

@@ -31,10 +31,6 @@ internal sealed class TelemetryReservoir
     /// <summary>The stored rows, in the order of their places.</summary>
     public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
 
-    /// <summary>The rows with their places.</summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Placed =>
-        _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // Where has removed the nulls.
-
     /// <summary>The number of stored rows.</summary>
     public int Count { get; private set; }
 

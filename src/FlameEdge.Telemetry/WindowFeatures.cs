@@ -8,12 +8,6 @@ namespace FlameEdge.Models.Telemetry;
 /// <summary>Computes the features of a window: a few numbers per field.</summary>
 internal static class WindowFeatures
 {
-    /// <summary>
-    /// The features that any window can have. Windows of at least 32 samples can also have <c>spectrum</c> and <c>envelope</c>. <c>std</c>
-    /// is the population standard deviation, and <c>rms</c> includes the mean. <c>kurtosis</c> is 3 for noise and 1.5 for a sine.
-    /// </summary>
-    public static readonly IReadOnlyList<string> Known = WindowSpec.Statistics;
-
     /// <summary>Values per row.</summary>
     public static int CountOf(TelemetrySettings settings) =>
         settings.Media?.Names.Count() ?? settings.Fields.Count * RecipeOf(settings).Count;

@@ -80,9 +80,6 @@ public sealed partial class FlameEdgeModel : IDisposable
     internal static FlameEdgeModel Open(string path, IReadOnlyList<IEngine> engines) =>
         new(Predictor.Open(PredictorFile.Read(path), Path.GetFileName(path), engines), version: null);
 
-    /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
-    internal static FlameEdgeModel Of(byte[] content, string name) => Of(content, name, version: null, []);
-
     /// <summary>Opens a version of a job from its bytes. <paramref name="name"/> names the model in errors.</summary>
     internal static FlameEdgeModel Of(byte[] content, string name, string? version, IReadOnlyList<IEngine> engines) =>
         new(Predictor.Open(PredictorFile.Parse(content, name), name, engines), version);

@@ -21,7 +21,7 @@ public sealed class RawSignalTests : IDisposable
     private const int Samples = 40,
         RowsOfClass = 410;
 
-    private static readonly string[] s_all = [.. WindowFeatures.Known, "spectrum", "envelope"];
+    private static readonly string[] s_all = [.. WindowSpec.Statistics, "spectrum", "envelope"];
 
     private readonly Bench _bench = new();
     private readonly (string X, string State)[] _rows;
@@ -164,14 +164,14 @@ public sealed class RawSignalTests : IDisposable
         );
 
         var content = await File.ReadAllBytesAsync(Model, token);
-        using var live = LiveClassifier.Open(content, "gears", [.. WindowFeatures.NamesOf(Settings())], []);
+        using var live = LiveClassifier.OpenerWith([])(content, "gears", [.. WindowFeatures.NamesOf(Settings())], []);
         var windows = new DatasetLoader().Load(Gears()).Features.ToArray().Chunk(WindowFeatures.CountOf(Settings()));
         Assert.Equal(["healthy", "worn"], windows.Select(window => live.Classify(window)?.Class).Distinct());
 
         string[] usual = [.. WindowFeatures.NamesOf(new() { Fields = ["x"] })];
         Assert.EndsWith(
             $"write \"window\": {{ \"samples\": 40 }}, \"features\": [\"{string.Join("\", \"", s_all)}\"] in the dataset",
-            Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "gears", usual, [])).Message,
+            Assert.Throws<ModelMismatchException>(() => LiveClassifier.OpenerWith([])(content, "gears", usual, [])).Message,
             StringComparison.Ordinal
         );
     }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Text.Json.Nodes;
 using FlameEdge.Federated;
@@ -54,7 +55,7 @@ public sealed class SnapshotSourceTests
     private async Task AssertWholeAsync(SnapshotSource source, int round)
     {
         var taken = await source.TakeAsync(TestContext.Current.CancellationToken);
-        var content = taken!.ToArray();
+        var content = taken!.ToSequence().ToArray();
 
         Assert.Equal(round, taken.Round);
         Assert.Equal(await WriteAsync(round), content);

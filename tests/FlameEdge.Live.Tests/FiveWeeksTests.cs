@@ -60,7 +60,7 @@ public sealed class FiveWeeksTests
                 }
 
                 var window = WindowOf(machine, levels[machine], minute, random);
-                played.Monitor.NoteMessage(names[machine]);
+                played.Monitor.NoteMessage(names[machine], FieldSigns.All);
                 played.Monitor.Take(names[machine], window);
                 if (played.Alarm(names[machine])?.Kind != "unusual")
                 {

@@ -79,7 +79,7 @@ internal sealed class PlayedRun
             await _run.TurnAsync(CancellationToken.None);
             foreach (var (device, window) in windows)
             {
-                Monitor.NoteMessage(device);
+                Monitor.NoteMessage(device, FieldSigns.All);
                 Monitor.Take(device, window());
             }
 

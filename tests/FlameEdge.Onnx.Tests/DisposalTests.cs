@@ -33,7 +33,7 @@ public sealed class DisposalTests() : DisposalContract(new OnnxEngine())
     {
         using var model = new LearnedModel(s_rows);
         var content = isMadeElsewhere ? model.Network : File.ReadAllBytes(model.PathOf("predictor.onnx"));
-        var live = LiveClassifier.Open(content, "model", ["x mean"], s_rows.Classes);
+        var live = LiveClassifier.OpenerWith([])(content, "model", ["x mean"], s_rows.Classes);
         Assert.NotNull(live.Classify([2]));
 
         live.Dispose();

@@ -1,5 +1,6 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Telemetry;
 
@@ -81,7 +82,7 @@ public sealed class TelemetryRowTests
         var settings = new TelemetrySettings
         {
             Fields = ["x"],
-            Features = [.. WindowFeatures.Known],
+            Features = [.. WindowSpec.Statistics],
             RateHz = 64,
             Bands = [0.5, 6, 10, 32],
             Window = new() { Samples = 64 },
@@ -107,7 +108,7 @@ public sealed class TelemetryRowTests
                 new()
                 {
                     Fields = ["x"],
-                    Features = [.. WindowFeatures.Known],
+                    Features = [.. WindowSpec.Statistics],
                     RateHz = 8,
                     Bands = [0, 4],
                     Window = new() { Samples = 8 },
@@ -123,7 +124,7 @@ public sealed class TelemetryRowTests
         var settings = new TelemetrySettings
         {
             Fields = ["x", "y"],
-            Features = [.. WindowFeatures.Known],
+            Features = [.. WindowSpec.Statistics],
             RateHz = 8,
             Bands = [0, 1, 4],
             Window = new() { Samples = 8 },

@@ -1,5 +1,6 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Telemetry;
 
@@ -104,7 +105,7 @@ public sealed class WaitingWindowsTests
     {
         var settings = Settings("3000s");
         settings.Fields = [.. Enumerable.Range(0, 64).Select(static field => $"f{field}")];
-        settings.Features = [.. WindowFeatures.Known];
+        settings.Features = [.. WindowSpec.Statistics];
         var most = (int)(WaitingWindows.MaxBytes / WaitingWindows.BytesOf(settings));
         var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         var features = new float[64 * 7];

@@ -24,7 +24,12 @@ internal sealed class MadeModel : IDisposable
         trainer.Initialize(3);
         trainer.Export(_folder["model.onnx"]);
         var network = File.ReadAllBytes(_folder["model.onnx"]);
-        Model = FlameEdgeModel.Of(PredictorModel.Of(network, description, training.Loss, new("made", 1, "0af3")), "the model");
+        Model = FlameEdgeModel.Of(
+            PredictorModel.Of(network, description, training.Loss, new("made", 1, "0af3")),
+            "the model",
+            version: null,
+            []
+        );
     }
 
     public FlameEdgeModel Model { get; }

@@ -22,9 +22,6 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     /// <summary>Waits for a slot.</summary>
     public Task ReserveAsync(CancellationToken cancellationToken) => _slots.WaitAsync(cancellationToken);
 
-    /// <summary>Gives an unused slot back.</summary>
-    public void Return() => _slots.Release();
-
     /// <summary>Delivers a message into a reserved slot.</summary>
     public void Deliver(MessageArrived message) => Put(new Entry(message, HoldsSlot: true, Bytes: 0));
 

@@ -289,38 +289,4 @@ internal static class JobKeys
 
     /// <summary>Keys of <c>canoe.value</c>.</summary>
     public static readonly string[] Value = ["name", "center", "deviation"];
-
-    /// <summary>The keys of all elements, by the element's name in the schema.</summary>
-    public static readonly IReadOnlyDictionary<string, string[]> All = new Dictionary<string, string[]>(StringComparer.Ordinal)
-    {
-        ["job"] = Job,
-        ["optimizer"] = Optimizer,
-        ["robust"] = Robust,
-        ["privacy"] = Privacy,
-        ["secureAggregation"] = SecureAggregation,
-        ["personal"] = Personal,
-        ["sampler"] = Sampler,
-        ["topology"] = Topology,
-        ["role"] = Role,
-        ["channel"] = Channel,
-        ["selector"] = Selector,
-        ["codec"] = Codec,
-        ["groupBy"] = GroupBy,
-        ["dataset"] = Dataset,
-        ["label"] = Label,
-        ["feature"] = Feature,
-        ["csv"] = Csv,
-        ["window"] = Window,
-        ["rows"] = Rows,
-        ["partition"] = Partition,
-        ["standardize"] = Standardize,
-        ["model"] = Model,
-        ["training"] = Training,
-        ["rounds"] = Rounds,
-        ["fleet"] = Fleet,
-        ["needs"] = Needs,
-        ["canoe"] = Canoe,
-        ["lockstep"] = Lockstep,
-        ["value"] = Value,
-    };
 }

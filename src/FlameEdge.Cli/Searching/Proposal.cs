@@ -20,12 +20,4 @@ internal sealed record Proposal(
 
     /// <summary>The notes about values that are not read, or perhaps misread.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
-
-    /// <summary>The lists <c>telemetry</c> and <c>monitors</c>, as a copy.</summary>
-    public JsonObject ToSettings() =>
-        new()
-        {
-            ["telemetry"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Telemetry.DeepClone())]),
-            ["monitors"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Monitor.DeepClone())]),
-        };
 }

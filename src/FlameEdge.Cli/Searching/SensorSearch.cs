@@ -46,22 +46,10 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <summary>All that the search has received.</summary>
     public CollectedSensors Collected => _collected;
 
-    /// <summary>Connects, and returns when the broker has confirmed the subscriptions.</summary>
-    /// <param name="options">The broker's options, which are not changed.</param>
-    /// <param name="filters">The topics to read; all if it is empty.</param>
-    /// <param name="agent">The local agent, whose devices do not count as watched by another agent; empty for none.</param>
-    /// <param name="cancellationToken">Cancels the start.</param>
-    /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
-    public static Task<SensorSearch> StartAsync(
-        MqttOptions options,
-        IReadOnlyList<string> filters,
-        string agent,
-        TimeProvider time,
-        CancellationToken cancellationToken
-    ) => StartAsync(options, sensors: null, filters, agent, time, cancellationToken);
-
     /// <summary>Starts a search. If the sensors have a broker of their own, it does not wait for the fleet's.</summary>
     /// <param name="sensors">The sensors' broker; null if they use the fleet's.</param>
+    /// <param name="filters">The topics to read; all if it is empty.</param>
+    /// <param name="agent">The local agent, whose devices do not count as watched by another agent; empty for none.</param>
     /// <exception cref="ChannelException">The sensors' broker cannot be reached, or refuses a filter.</exception>
     public static async Task<SensorSearch> StartAsync(
         MqttOptions fleet,

@@ -34,25 +34,6 @@ internal static class HelperRanking
                 .Select(ranked => ranked.Helper),
         ];
 
-    /// <summary>
-    /// Returns the best helper and a fallback with different knowledge. The fallback has the highest 0.7 · score − 0.3 · likeness to the
-    /// first.
-    /// </summary>
-    public static IReadOnlyList<RankedHelper> Pair(IReadOnlyList<RankedHelper> ranked, IEnumerable<SiteRecord> records)
-    {
-        if (ranked.Count < 2)
-        {
-            return ranked;
-        }
-
-        var known = records.ToDictionary(record => record.Site, StringComparer.Ordinal);
-        var second = ranked
-            .Skip(1)
-            // The list has at least two helpers, so the result is not null.
-            .MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!;
-        return [ranked[0], second];
-    }
-
     private static bool MayHelp(KnowledgeRequest request, SiteRecord record, DateTimeOffset now, DirectorySettings settings) =>
         record.IsWilling
         && record.Site != request.Target

@@ -7,9 +7,6 @@ internal sealed class RecentBatches(int classCount, int capacity = 6) : IRemembe
 {
     private readonly Queue<Batch> _batches = new();
 
-    /// <summary>Batches held.</summary>
-    public int Count => _batches.Count;
-
     /// <summary>Takes the next batch: features [rows, …], labels and predicted classes [rows].</summary>
     public void Add(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<int> predicted)
     {

@@ -18,9 +18,6 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     private long _reached;
     private long _last;
 
-    /// <summary>The number of stored copies.</summary>
-    public int Count => _models.Count;
-
     /// <summary>Removes all models.</summary>
     public void Clear() => _models.Clear();
 

@@ -100,25 +100,6 @@ internal sealed class RegionSite : ISite
     public float[] Predict(ReadOnlyMemory<float> samples) => Ensemble.Predict(_setup.Backbone?.Apply(samples) ?? samples);
 
     /// <summary>
-    /// Returns the specialists' probability, in [0, 1], that each sample [rows, features] is in a region. Use it at a site that only
-    /// watches for values that other sites find abnormal.
-    /// </summary>
-    public float[] RegionScores(ReadOnlyMemory<float> samples, int region)
-    {
-        samples = _setup.Backbone?.Apply(samples) ?? samples;
-        var scores = new float[samples.Length / Ensemble.Model.FeatureCount];
-        foreach (var outputs in Ensemble.Stages.Where(stage => stage.Region == region).Select(stage => stage.Outputs(samples)))
-        {
-            for (var row = 0; row < scores.Length; row++)
-            {
-                scores[row] = Math.Max(scores[row], Logits.Sigmoid(outputs[2 * row]));
-            }
-        }
-
-        return scores;
-    }
-
-    /// <summary>
     /// Queues a packet from <paramref name="helper"/> for the next batch. If more than 64 regions wait, the oldest are dropped.
     /// </summary>
     /// <exception cref="PayloadException">The bytes are not a packet of regions.</exception>

@@ -23,17 +23,12 @@ internal static class ContentDifference
     /// <summary>A difference must save 1/8 of the content. A smaller saving is not worth another copy of a possibly large model.</summary>
     public const int LeastSaving = 8;
 
-    /// <summary>Returns the difference, or null if it saves less than an eighth.</summary>
-    /// <param name="known">The content that the receiver has.</param>
-    /// <param name="content">The content that the receiver wants.</param>
-    /// <param name="marks">The byte sequences with which common stretches begin, in their order in the content.</param>
-    public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, params IReadOnlyList<byte[]> marks) =>
-        Make(known, content, default, marks);
-
     /// <summary>
-    /// Returns the difference of two contents from which a shared stretch was left out. Also returns null if that stretch begins after
-    /// bytes that differ.
+    /// Returns the difference from the content that the receiver has to the one that it wants. Null if it saves less than an eighth, or if
+    /// the shared stretch begins after bytes that differ.
     /// </summary>
+    /// <param name="shared">A stretch that was left out of both contents.</param>
+    /// <param name="marks">The byte sequences with which common stretches begin, in their order in the content.</param>
     public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, SharedStretch shared, IReadOnlyList<byte[]> marks)
     {
         var stretches = new List<(int From, int To, int Length)> { (0, 0, known.CommonPrefixLength(content)) };

@@ -23,10 +23,6 @@ internal sealed record FleetListing
     /// <summary>The answer to the question <c>retired-config</c>, on the first page. Missing otherwise.</summary>
     public RetiredConfig? Retired { get; init; }
 
-    /// <summary>Splits all names into pages. Returns one empty page if there are no names.</summary>
-    public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs) =>
-        Pages(agents, jobs, static _ => false);
-
     /// <summary>Splits all names into pages, and marks the lost agents.</summary>
     public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs, Func<string, bool> isLost)
     {

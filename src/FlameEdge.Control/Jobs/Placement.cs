@@ -10,10 +10,6 @@ namespace FlameEdge.Control.Jobs;
 /// </summary>
 internal static class Placement
 {
-    /// <summary>The best agent for a worker, or why there is none.</summary>
-    public static PlacementChoice Choose(JobSpec job, WorkerPlan worker, IReadOnlyList<PlacementOffer> offers) =>
-        new Placer(job, offers).Choose(worker);
-
     /// <summary>
     /// The dataset that a worker needs: its own, or the evaluation dataset for the top aggregator. Null if it needs none.
     /// </summary>

@@ -27,9 +27,6 @@ internal sealed class JobRunner(JobSetup setup)
     private volatile JobPlan _plan = setup.Plan;
     private bool _hasFormerTensors;
 
-    /// <inheritdoc cref="RunAsync(CancellationToken)"/>
-    public Task RunAsync() => RunAsync(CancellationToken.None);
-
     /// <summary>Completes when all workers of this process have finished.</summary>
     /// <exception cref="InvalidOperationException">The setup has no engine.</exception>
     /// <exception cref="FlameEdgeException">The run fails because of the job, its data, its state, a peer or the broker.</exception>

@@ -9,8 +9,8 @@ namespace FlameEdge.Federated.Privacy;
 /// </summary>
 /// <remarks>
 /// All values of an update are clipped and noised together, including the model's buffers, because a running statistic also reveals data.
-/// Noise added by the server needs a trusted server. Noise added in shares by the clients (<see cref="ClientDeviation"/>) needs single
-/// updates to stay hidden, as with secure aggregation. Immutable.
+/// Noise added by the server needs a trusted server. Noise added in shares by the clients needs single updates
+/// to stay hidden, as with secure aggregation. Immutable.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1 with w_k = 1</seealso>
 internal sealed class DpFedAvg
@@ -34,13 +34,6 @@ internal sealed class DpFedAvg
     /// <summary>Deviation of the noise on the sum: z S.</summary>
     public double SumDeviation => ClipNorm * NoiseMultiplier;
 
-    /// <summary>The deviation of each client's noise, such that n clients together add as much as the server would: z S / √n.</summary>
-    public double ClientDeviation(int clients)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(clients);
-        return SumDeviation / Math.Sqrt(clients);
-    }
-
     /// <summary>Scales an update down to norm S if it is longer, and returns its original norm.</summary>
     /// <exception cref="ArgumentException">A value is not finite: such an update has no norm to clip.</exception>
     public double Clip(Span<float> update)
@@ -51,22 +44,6 @@ internal sealed class DpFedAvg
         }
 
         return NormClipping.Clip(update, ClipNorm);
-    }
-
-    /// <summary>Turns the sum of clipped updates into the private mean: adds the noise and divides.</summary>
-    /// <param name="sum">Sum of the clipped updates; becomes the mean.</param>
-    /// <param name="noise">
-    /// Standard normal values. Store them with the round's checkpoint, because new noise for the same round would spend privacy twice.
-    /// </param>
-    /// <param name="divisor">The number of counted clients, or the expected number q N, which does not depend on the draw; above 0.</param>
-    public void Finish(Span<float> sum, ReadOnlySpan<double> noise, double divisor)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(divisor);
-        AddNoise(sum, noise, SumDeviation);
-        for (var i = 0; i < sum.Length; i++)
-        {
-            sum[i] = (float)(sum[i] / divisor);
-        }
     }
 
     /// <summary>Adds standard normal values times a deviation. The server applies it to the sum, a client to its clipped update.</summary>

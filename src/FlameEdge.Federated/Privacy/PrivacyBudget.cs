@@ -46,13 +46,6 @@ internal sealed class PrivacyBudget
     /// <summary>ε of that many releases, at the job's δ.</summary>
     public double EpsilonOf(long releases) => _accountant.Epsilon(releases, _spec.Delta).Epsilon;
 
-    /// <summary>The number of releases that these rounds have made.</summary>
-    public int ReleasesOf(IEnumerable<RoundResult> rounds) =>
-        rounds.Count(round => _spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
-
-    /// <summary>True if another round would exceed the budget.</summary>
-    public bool IsSpent(IEnumerable<RoundResult> rounds) => LargestReleases < long.MaxValue && ReleasesOf(rounds) >= LargestReleases;
-
     internal double Noise => _spec.Noise;
 
     /// <summary>Releases of a run so far.</summary>

@@ -150,9 +150,6 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>Records that a device has sent a value for every field.</summary>
-    public void NoteMessage(string device) => NoteMessage(device, FieldSigns.All);
-
     /// <inheritdoc/>
     public void Impair(string? why)
     {

@@ -38,12 +38,7 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <inheritdoc/>
     DescribedWindow? IWindowedModel.Window => _predictor.Description.Window;
 
-    /// <summary>Opens a job's predictor, for classes or measured values, or a classifier that the user made elsewhere.</summary>
-    /// <inheritdoc cref="OpenClassifier"/>
-    public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes) =>
-        OpenerWith([])(content, name, values, classes);
-
-    /// <summary>Opens models as <c>Open</c> does, and also the files of modules that one of the engines has.</summary>
+    /// <summary>Opens a job's predictor, a classifier that the user made elsewhere, or the file of a module that an engine has.</summary>
     /// <param name="limitBytes">Returns the agent's memory, which models of pictures and sound must fit; null for no limit.</param>
     internal static OpenClassifier OpenerWith(IReadOnlyList<IEngine> engines, Func<long?>? limitBytes = null)
     {

@@ -8,6 +8,7 @@ using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Time.Testing;
 
@@ -128,7 +129,7 @@ internal sealed class ExchangingMonitor
 
         // The second value grows day by day: people are asked only about windows that look new.
         float[] window = [(float)((isFaulty ? 7 : 3) + _random.NextDouble()), (float)(shownAt - DateTimeOffset.UnixEpoch).TotalDays];
-        _run.Monitor.NoteMessage(Device);
+        _run.Monitor.NoteMessage(Device, FieldSigns.All);
         _run.Monitor.Take(Device, window);
         await PassAsync(s_minute, cancellationToken);
 

@@ -56,7 +56,7 @@ internal static class SpoiledModels
         }
     }
 
-    private static IWindowClassifier Open(byte[] model) => LiveClassifier.Open(model, "predictor.onnx", s_values, []);
+    private static IWindowClassifier Open(byte[] model) => LiveClassifier.OpenerWith([])(model, "predictor.onnx", s_values, []);
 
     private static byte[] Spoiled(int seed) =>
         (seed % 4) switch

@@ -98,7 +98,7 @@ internal static class ManyDevices
             history.Add(new(time.GetUtcNow(), [.. Enumerable.Range(0, fields).Select(_ => (float)random.Normal())], false));
             for (var device = 0; device < AgedDevices; device++)
             {
-                monitor.NoteMessage($"r{device}");
+                monitor.NoteMessage($"r{device}", FieldSigns.All);
                 monitor.Take($"r{device}", [.. history[^1].Values]);
             }
 

@@ -39,6 +39,7 @@ public sealed class ClassifierSampleTests : Tool
         var clock = new TestClock();
         await using var search = await SensorSearch.StartAsync(
             new() { Broker = new($"mqtt://127.0.0.1:{broker.Port}") },
+            sensors: null,
             ["hall-1/#"],
             "gw-1",
             clock,

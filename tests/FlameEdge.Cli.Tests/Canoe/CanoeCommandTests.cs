@@ -27,7 +27,7 @@ public sealed class CanoeCommandTests : IDisposable
         Assert.Contains("rows that it held out and did not learn", run.Output, StringComparison.Ordinal);
         Assert.Equal(("leak", "worn"), (await _runs.UsualAnswerAsync(0, "leak"), await _runs.UsualAnswerAsync(1, "worn")));
         var model = await File.ReadAllBytesAsync(_runs.ModelOf(1), TestContext.Current.CancellationToken);
-        using var monitor = LiveClassifier.Open(model, "press", ["noise", "heat", "flow"], ["ok"]);
+        using var monitor = LiveClassifier.OpenerWith([])(model, "press", ["noise", "heat", "flow"], ["ok"]);
         Assert.Equal(("worn", "ok"), (monitor.Classify([8, 0, 0])?.Class, monitor.Classify([0, 8, 0])?.Class));
     }
 

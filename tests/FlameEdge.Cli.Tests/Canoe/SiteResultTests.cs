@@ -143,7 +143,7 @@ public sealed class SiteResultTests : Tool
 
         using var model = FlameEdgeModel.Open(Path.Combine(result.Folder, "site_1", "predictor.onnx"));
         var file = await File.ReadAllBytesAsync(PredictorOf(1), TestContext.Current.CancellationToken);
-        using var monitor = LiveClassifier.Open(file, "site", ["pressure", "heat"], ["ok"]);
+        using var monitor = LiveClassifier.OpenerWith([])(file, "site", ["pressure", "heat"], ["ok"]);
 
         Assert.Equal(s_classes, model.Classes);
         Assert.Equal("bearing", monitor.Classify([1040, 50])?.Class);

@@ -58,7 +58,7 @@ public sealed class ChangeForecastTests : IDisposable
         Assert.Contains("168 of 1024 rows lack values", error, StringComparison.Ordinal);
         Assert.Contains(
             "'history'",
-            Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "m", ["kw"], [])).Message,
+            Assert.Throws<ModelMismatchException>(() => LiveClassifier.OpenerWith([])(content, "m", ["kw"], [])).Message,
             StringComparison.Ordinal
         );
         await _files.AssertJobRepeatsAsync();

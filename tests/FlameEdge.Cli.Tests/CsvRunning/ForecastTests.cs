@@ -26,7 +26,7 @@ public sealed class ForecastTests : IDisposable
         using var model = FlameEdgeModel.Open(Learned);
         var content = await File.ReadAllBytesAsync(Learned, TestContext.Current.CancellationToken);
         var export = await Outcome.OfAsync("model", "export", Learned, "--output", _files["model.h"]);
-        var monitor = Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "m", ["kw"], []));
+        var monitor = Assert.Throws<ModelMismatchException>(() => LiveClassifier.OpenerWith([])(content, "m", ["kw"], []));
 
         Assert.Equal(["kw", "calendar hour", "calendar weekday"], model.Features);
         Assert.True(After(s_monday) > After(s_monday.AddDays(4)) + 20);

@@ -25,7 +25,7 @@ internal sealed class ApartRun(string jobFile) : IJobObserver
 
     private WorkerId Top => _plan.Top!.Id;
 
-    public Task<byte[]?> SnapshotAsync() => RunSnapshot.TakeAsync(_states[Top], Top, CancellationToken.None);
+    public Task<byte[]?> SnapshotAsync() => Snapshots.TakeAsync(_states[Top], Top, CancellationToken.None);
 
     /// <summary>Gives the top aggregator a new state with this snapshot. The other workers keep theirs.</summary>
     public Task MoveTopAsync(byte[]? snapshot)

@@ -199,7 +199,7 @@ public sealed class OtherToolTests : WearFiles
     private static MeasuredRows AllRows() => new(OtherTool.Rows.Length, [.. OtherTool.Rows.SelectMany(static row => row)], []);
 
     private static IWindowClassifier Live(string path, params string[] classes) =>
-        LiveClassifier.Open(File.ReadAllBytes(path), Path.GetFileName(path), OtherTool.Columns, classes);
+        LiveClassifier.OpenerWith([])(File.ReadAllBytes(path), Path.GetFileName(path), OtherTool.Columns, classes);
 
     private static void RequireAnswers(string name, IEnumerable<(string Class, double Confidence)> answers)
     {

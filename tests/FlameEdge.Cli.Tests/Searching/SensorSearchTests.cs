@@ -26,7 +26,7 @@ public sealed class SensorSearchTests : Tool
         await SendAsync(sender, "flameedge/live/gw-1/saw/saw-1/state", "{}", isRetained: true);
         await SendAsync(sender, "flameedge/live/gw-1/saw/model", "{'fields':['heat'],'window':{'samples':7}}", isRetained: true);
         var clock = new TestClock();
-        await using var search = await SensorSearch.StartAsync(new() { Broker = broker.Uri }, [], "gw-2", clock, Cancel);
+        await using var search = await SensorSearch.StartAsync(new() { Broker = broker.Uri }, sensors: null, [], "gw-2", clock, Cancel);
 
         await SendAsync(sender, "plant/saw-1", "{'heat':1}");
         await SendAsync(sender, "plant/saw-2", "{'heat':1}");
@@ -51,7 +51,7 @@ public sealed class SensorSearchTests : Tool
         await using var sender = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("sender"), cancellationToken: Cancel);
         var clock = new TestClock();
         var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}") };
-        await using var search = await SensorSearch.StartAsync(options, ["plant/#"], "gw-2", clock, Cancel);
+        await using var search = await SensorSearch.StartAsync(options, sensors: null, ["plant/#"], "gw-2", clock, Cancel);
         clock.Advance(TimeSpan.FromSeconds(5));
         await Eventually.HoldsAsync(() => line.Count(PacketType.UnsubAck) == 1);
 
@@ -89,9 +89,9 @@ public sealed class SensorSearchTests : Tool
         var options = new MqttOptions { Broker = broker.Uri, PasswordFile = Write("password", "secret") };
 
         var refusal = await Assert.ThrowsAsync<ChannelException>(() =>
-            SensorSearch.StartAsync(options, [], "gw-2", new TestClock(), Cancel)
+            SensorSearch.StartAsync(options, sensors: null, [], "gw-2", new TestClock(), Cancel)
         );
-        await using var search = await SensorSearch.StartAsync(options, ["plant/#"], "gw-2", new TestClock(), Cancel);
+        await using var search = await SensorSearch.StartAsync(options, sensors: null, ["plant/#"], "gw-2", new TestClock(), Cancel);
 
         Assert.Contains("all topics (#); name your sensors' topics with a filter", refusal.Message, StringComparison.Ordinal);
         Assert.Contains("other agents' messages", Assert.Single(search.Propose(settings: null).Notes), StringComparison.Ordinal);

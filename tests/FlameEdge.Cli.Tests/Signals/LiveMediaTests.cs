@@ -85,5 +85,5 @@ public sealed class LiveMediaTests : IDisposable
     private static MediaForm FormOf(string format) => new TelemetrySettings { Format = format }.Media!;
 
     private IWindowClassifier Open(string format, params string[] classes) =>
-        LiveClassifier.Open(File.ReadAllBytes(_sites.Model), "predictor.onnx", [.. FormOf(format).Names], classes);
+        LiveClassifier.OpenerWith([])(File.ReadAllBytes(_sites.Model), "predictor.onnx", [.. FormOf(format).Names], classes);
 }

@@ -34,9 +34,9 @@ public sealed class SolvedMonitorTests : IDisposable
     [Fact]
     public async Task A_network_on_trial_against_a_model_of_textures_is_judged_by_the_pictures_that_it_has_seen()
     {
-        using var tried = LiveClassifier.Open(await LearnAsync("class"), "new", [.. s_form.Names], ["ok"]);
+        using var tried = LiveClassifier.OpenerWith([])(await LearnAsync("class"), "new", [.. s_form.Names], ["ok"]);
         await _sites.RunAsync(_sites["site"]);
-        using var current = LiveClassifier.Open(await ModelAsync(), "old", [.. s_form.Names], ["ok"]);
+        using var current = LiveClassifier.OpenerWith([])(await ModelAsync(), "old", [.. s_form.Names], ["ok"]);
         var good = Part(isWorn: false);
         var stored = new TrialWindow(good.Summary) { IsUsual = true };
         var judge = new TrialJudge(current, tried, ["worn"]);

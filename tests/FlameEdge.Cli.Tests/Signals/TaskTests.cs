@@ -132,11 +132,11 @@ public sealed class TaskTests : IDisposable
     {
         string[] values = [.. "ab".SelectMany(static field => Enumerable.Range(1, 8).Select(sample => $"{field} sample {sample}/8"))];
         var content = File.ReadAllBytes(_sites.Model);
-        using var live = LiveClassifier.Open(content, "the model", values, ["ok"]);
+        using var live = LiveClassifier.OpenerWith([])(content, "the model", values, ["ok"]);
         var worn = _sites.Tone(isWorn: true, 9).Select(static value => (float)value).ToArray();
 
         Assert.Equal(("anomaly", 1), live.Classify([.. worn[1..], .. worn[..^1].Select(static value => 10 * value)]));
-        Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "the model", values, ["ok", "worn"]));
+        Assert.Throws<ModelMismatchException>(() => LiveClassifier.OpenerWith([])(content, "the model", values, ["ok", "worn"]));
     }
 
     // The second column follows the first, so only half of a window's values are free.

@@ -108,7 +108,14 @@ public sealed class SparkplugRunTests
         await plant.SendAsync("NBIRTH", "early", Born(4));
         var options = plant.Options;
         options.KeepAlive = TimeSpan.FromHours(10); // The broker measures it on the real clock.
-        await using var search = await SensorSearch.StartAsync(options, [], "gw-1", plant.Clock, TestContext.Current.CancellationToken);
+        await using var search = await SensorSearch.StartAsync(
+            options,
+            sensors: null,
+            [],
+            "gw-1",
+            plant.Clock,
+            TestContext.Current.CancellationToken
+        );
         await plant.SendAsync("NDATA", "early", Value(1, 5));
         await Eventually.HoldsAsync(() => search.Propose(settings: null).Notes.Any(IsOfUnread));
 

@@ -108,20 +108,6 @@ public class RankingTests
     }
 
     [Fact]
-    public void The_second_helper_is_the_unlike_one()
-    {
-        SiteRecord[] records =
-        [
-            Record("best", (1, 100, 1), (3, 100, 0.9)),
-            Record("twin", (1, 100, 0.99), (3, 100, 0.9)),
-            Record("unlike", (1, 100, 0.95), (3, 60, 0.9), (4, 60, 0.9)),
-        ];
-        var ranked = Directory(records).Ask(Request(1));
-
-        Assert.Equal(["best", "unlike"], HelperRanking.Pair(ranked, records).Select(helper => helper.Site));
-    }
-
-    [Fact]
     public void A_record_is_sent_on_change_and_otherwise_every_ten_minutes()
     {
         var publisher = new RecordPublisher(_clock);

@@ -28,56 +28,6 @@ public class GoldenDriftTests
             setting => setting
         );
 
-    [Theory]
-    [MemberData(nameof(Streams))]
-    public void Adwin_fires_where_the_reference_does_checked_at_every_value(string name) =>
-        All(
-            name,
-            "adwin",
-            setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32()),
-            setting => setting.GetProperty("buckets_M5_every_element")
-        );
-
-    [Theory]
-    [MemberData(nameof(Streams))]
-    public void Adwin_fires_where_the_reference_does_checked_at_every_32nd_value(string name) =>
-        All(
-            name,
-            "adwin",
-            setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32(), checkEvery: 32),
-            setting => setting.GetProperty("buckets_M5_every_32nd_element")
-        );
-
-    [Theory]
-    [MemberData(nameof(Streams))]
-    public void Ddm_fires_and_warns_where_the_reference_does(string name)
-    {
-        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        if (!Stream(name).TryGetProperty("ddm", out var expected) || expected.ValueKind != JsonValueKind.Object)
-        {
-            return;
-        }
-
-        var detector = new DriftDetectionMethod(
-            Number(expected, "warning_level"),
-            Number(expected, "drift_level"),
-            expected.GetProperty("minimum_observations").GetInt32()
-        );
-        List<int> fires = [];
-        List<int> warnings = [];
-        foreach (var (value, i) in Values(name).Select((value, i) => (value, i)))
-        {
-            (
-                detector.Add(value) ? fires
-                : detector.IsWarning ? warnings
-                : []
-            ).Add(i);
-        }
-
-        Assert.Equal(Integers(expected, "fires_at"), fires);
-        Assert.Equal(Integers(expected, "warnings_at"), warnings);
-    }
-
     private static void All(string name, string detector, Func<JsonElement, IDriftDetector> make, Func<JsonElement, JsonElement> expected)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

@@ -118,20 +118,6 @@ public class RegionSiteTests
     }
 
     [Fact]
-    public void A_regions_score_tells_its_rows_from_others()
-    {
-        var target = Learned("target", isWhole: false);
-        var helper = Learned("helper", isWhole: true);
-        target.Deliver(helper.Help(Batch(target, isWhole: true).Requests[0])!, "helper"); // It knows the region.
-        Batch(target, isWhole: true);
-
-        var inside = target.RegionScores(new float[] { 0.5f, 1 }, 1)[0];
-        var outside = target.RegionScores(new float[] { 0.5f, -1 }, 1)[0];
-
-        Assert.True(inside > 0.7 && outside < 0.3, $"{inside} inside, {outside} outside");
-    }
-
-    [Fact]
     public void An_inverted_region_is_refused_and_the_next_helper_asked()
     {
         var target = Learned("target", isWhole: false);

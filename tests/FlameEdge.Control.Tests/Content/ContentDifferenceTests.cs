@@ -25,7 +25,7 @@ public class ContentDifferenceTests
                 {
                     byte[] before = [.. start, .. common, .. known];
                     byte[] after = [.. common, .. content];
-                    return ContentDifference.Make(before, after, s_marks) is not { } difference
+                    return ContentDifference.Make(before, after, default, s_marks) is not { } difference
                         || ContentDifference.Apply(new(before), difference) is { } again && again.ToArray().SequenceEqual(after);
                 }
             );
@@ -74,7 +74,7 @@ public class ContentDifferenceTests
         var known = Encoding.ASCII.GetBytes($"at 500 <a>{rounds}<b>{new string('d', 2000)}");
         var content = Encoding.ASCII.GetBytes($"at 501, later <a>{rounds}round 500 <b>{new string('d', 2000)} and a model");
 
-        Assert.InRange(ContentDifference.Make(known, content, s_marks)!.Length, 1, 100);
-        Assert.Null(ContentDifference.Make("abc"u8, new byte[5000], s_marks));
+        Assert.InRange(ContentDifference.Make(known, content, default, s_marks)!.Length, 1, 100);
+        Assert.Null(ContentDifference.Make("abc"u8, new byte[5000], default, s_marks));
     }
 }

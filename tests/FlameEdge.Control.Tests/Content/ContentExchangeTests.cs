@@ -57,7 +57,7 @@ public class ContentExchangeTests
             : (_, asked) =>
             {
                 made.Add(asked);
-                return ContentDifference.Make(isWrong ? known[1..] : known, content);
+                return ContentDifference.Make(isWrong ? known[1..] : known, content, default, []);
             };
         await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), content, differences);
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);

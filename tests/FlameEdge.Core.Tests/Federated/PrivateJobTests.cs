@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated;
 using FlameEdge.Federated.Privacy;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
@@ -163,7 +164,9 @@ public class PrivateJobTests
     [Fact]
     public void A_round_without_a_quorum_spends_nothing_of_the_servers_noise_and_all_of_the_clients()
     {
-        var rounds = new[] { Round(RoundOutcome.Completed), Round(RoundOutcome.NoQuorum) };
+        var rounds = new RoundHistory(new(new MemoryStateStore(), new("aggregator_0")));
+        rounds.Add(Round(RoundOutcome.Completed));
+        rounds.Add(Round(RoundOutcome.NoQuorum));
 
         Assert.Equal(
             1,

@@ -164,6 +164,6 @@ public class StartModelTests
             Start = worker.Id == s_top ? start : null,
         });
         var observers = await Task.WhenAll(runs.Select(run => run.RunAsync()));
-        return (observers[0], (await RunSnapshot.TakeAsync(state, s_top, CancellationToken.None))!); // not null: it has rounds
+        return (observers[0], (await Snapshots.TakeAsync(state, s_top, CancellationToken.None))!); // not null: it has rounds
     }
 }

@@ -82,7 +82,7 @@ public sealed class PlacementTests
         var training = trainers.RunAsync(CancellationToken.None);
         var dying = RunnerOf(plan, first, new RecordingObserver { OnRound = round => Cancel(death, round.Round == 3) }, "aggregator_0");
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => dying.RunAsync(death.Token).WaitAsync(Eventually.Limit));
-        var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
+        var snapshot = await Snapshots.TakeAsync(first, s_top, CancellationToken.None);
 
         var second = new MemoryStateStore();
         await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);

@@ -137,8 +137,8 @@ public class PrivacyGoldenTests
         void AssertAverage(double[] expected, double divisor)
         {
             var average = sum.ToArray();
-            mechanism.Finish(average, item.Doubles("standard_normal"), divisor);
-            AssertClose(expected, average, 1e-5);
+            DpFedAvg.AddNoise(average, item.Doubles("standard_normal"), mechanism.SumDeviation);
+            AssertClose(expected, [.. average.Select(value => (float)(value / divisor))], 1e-5);
         }
     }
 
@@ -192,7 +192,7 @@ public class PrivacyGoldenTests
 
     private static void AssertShares(JsonElement shares, DpFedAvg mechanism, float[][] clipped)
     {
-        var deviation = mechanism.ClientDeviation(clipped.Length);
+        var deviation = mechanism.SumDeviation / Math.Sqrt(clipped.Length);
         Assert.Equal(shares.Number("noise_std_per_client"), deviation, 1e-12);
         for (var i = 0; i < clipped.Length; i++)
         {

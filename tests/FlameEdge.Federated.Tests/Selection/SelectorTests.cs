@@ -5,7 +5,7 @@ namespace FlameEdge.Tests.Federated.Selection;
 
 public class SelectorTests
 {
-    public static TheoryData<string> Names => ["all", "random", "power-of-choice", "concurrency", "deadline", "budget", "oort", "poisson"];
+    public static TheoryData<string> Names => ["all", "random", "power-of-choice", "deadline", "budget", "oort", "poisson"];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -23,7 +23,6 @@ public class SelectorTests
     [Theory]
     [InlineData("random")]
     [InlineData("power-of-choice")]
-    [InlineData("concurrency")]
     [InlineData("deadline")]
     [InlineData("oort")]
     [InlineData("poisson")]
@@ -73,24 +72,6 @@ public class SelectorTests
         Assert.InRange(draws.Count(draw => draw.Count == 0) / (double)Rounds, 0.2249, 0.2553);
         Assert.Throws<ArgumentOutOfRangeException>(() => new PoissonSelector(0, 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new PoissonSelector(double.NaN, 1));
-    }
-
-    [Fact]
-    public void Concurrency_tops_up_what_was_released_and_forgets_who_left()
-    {
-        var selector = new ConcurrencySelector(3, 1);
-        var fleet = Fleet(6);
-        var busy = selector.Select(1, fleet);
-        Assert.Equal(3, busy.Count);
-        Assert.Empty(selector.Select(2, fleet));
-
-        selector.Release(busy[0].Worker);
-        var next = Assert.Single(selector.Select(3, fleet));
-        Assert.DoesNotContain(next, busy.Skip(1));
-
-        var remaining = fleet.Where(candidate => candidate != next && candidate != busy[1]).ToList();
-        Assert.Equal(2, selector.Select(4, remaining).Count);
-        Assert.Equal(3, selector.Busy.Count);
     }
 
     [Fact]
@@ -156,7 +137,6 @@ public class SelectorTests
             "all" => new AllSelector(),
             "random" => new RandomSelector(5, seed),
             "power-of-choice" => new PowerOfChoiceSelector(8, 5, seed),
-            "concurrency" => new ConcurrencySelector(5, seed),
             "deadline" => new DeadlineSelector(5, TimeSpan.FromSeconds(10), seed),
             "budget" => new BudgetSelector(30),
             "poisson" => new PoissonSelector(0.75, seed),

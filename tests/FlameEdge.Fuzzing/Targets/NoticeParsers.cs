@@ -11,6 +11,7 @@ using FlameEdge.Fuzzing.Running;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Journal;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Control.Jobs;
 
@@ -174,7 +175,7 @@ internal static class NoticeParsers
         var terms = MonitorRules.Of(new() { Dataset = dataset.Name }, dataset);
         var monitor = new DatasetMonitor(terms, clock);
         monitor.Restore([]);
-        monitor.NoteMessage("a");
+        monitor.NoteMessage("a", FieldSigns.All);
         monitor.Take("a", new float[terms.Values.Count]);
         clock.Advance(TimeSpan.FromSeconds(1));
         monitor.Requests.Answer("a", text);

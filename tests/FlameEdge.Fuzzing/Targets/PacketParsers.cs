@@ -160,7 +160,10 @@ internal static class PacketParsers
     }
 
     private static IEnumerable<byte[]> Differences() =>
-        [ContentDifference.Make(s_body, [.. s_body, 1, 2])!, [0, .. new[] { 0, ChunkBytes, 1 }.SelectMany(BitConverter.GetBytes), 1]];
+        [
+            ContentDifference.Make(s_body, [.. s_body, 1, 2], default, [])!,
+            [0, .. new[] { 0, ChunkBytes, 1 }.SelectMany(BitConverter.GetBytes), 1],
+        ];
 
     private sealed class SilentPort : IPacketPort
     {

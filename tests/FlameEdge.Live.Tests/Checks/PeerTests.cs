@@ -1,5 +1,6 @@
 using FlameEdge.Live.Devices;
 using FlameEdge.Models;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live.Checks;
@@ -42,7 +43,7 @@ public sealed class PeerTests
             var weather = 15 + (8 * Math.Sin(agent.Time.Elapsed.TotalHours / 5));
             for (var room = 0; room < rooms; room++)
             {
-                agent.Monitor.NoteMessage($"r{room}");
+                agent.Monitor.NoteMessage($"r{room}", FieldSigns.All);
                 agent.Monitor.Take($"r{room}", [(float)(weather + (0.4 * random.Normal()) + (room == 1 ? more : 0))]);
             }
         }

@@ -2,6 +2,7 @@ using FlameEdge.Live;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.Checks;
 
@@ -72,7 +73,7 @@ internal sealed class PlayedGear
         };
         var values = new Dictionary<string, double>(Sound);
         Fault(values);
-        Agent.Monitor.NoteMessage("a");
+        Agent.Monitor.NoteMessage("a", FieldSigns.All);
         Agent.Monitor.Take("a", [.. Dataset.Fields.Select(field => (float)values[field])]);
     }
 }

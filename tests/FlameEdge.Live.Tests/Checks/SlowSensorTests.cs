@@ -1,6 +1,7 @@
 using FlameEdge.Live;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live.Checks;
@@ -207,7 +208,7 @@ public sealed class SlowSensorTests
         {
             await _agent.PlayAsync((s_hour / 2) - raiseAfter, (s_hour / 2) - raiseAfter, () =>
             {
-                _agent.Monitor.NoteMessage("a");
+                _agent.Monitor.NoteMessage("a", FieldSigns.All);
                 _agent.Monitor.Take("a", [(float)celsius()]);
             });
             await _agent.PlayAsync(raiseAfter, raiseAfter);

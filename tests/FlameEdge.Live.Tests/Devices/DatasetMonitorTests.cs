@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Tests.Live.Devices;
@@ -76,12 +77,12 @@ public sealed class DatasetMonitorTests
         var played = new PlayedMonitor();
         for (var minute = 0; minute < 24 * 60 + 10; minute++)
         {
-            played.Monitor.NoteMessage("press-1");
+            played.Monitor.NoteMessage("press-1", FieldSigns.All);
             played.Time.Advance(TimeSpan.FromMinutes(1));
             played.Turn();
         }
 
-        played.Monitor.NoteMessage("press-1");
+        played.Monitor.NoteMessage("press-1", FieldSigns.All);
         played.Play(Seconds(118));
         Assert.Null(played.Alarm("press-1"));
         played.Play(Seconds(5));
@@ -224,16 +225,16 @@ public sealed class DatasetMonitorTests
     {
         var played = new PlayedMonitor(s_quick);
         var random = new Random(1);
-        played.Monitor.NoteMessage("press-1");
+        played.Monitor.NoteMessage("press-1", FieldSigns.All);
         played.Learn("press-1", [.. Enumerable.Range(0, 500).Select(_ => Noise(random))]);
         for (var minute = 0; minute < 8 * 24 * 60; minute++)
         {
-            played.Monitor.NoteMessage("press-1");
+            played.Monitor.NoteMessage("press-1", FieldSigns.All);
             played.Monitor.Take("press-1", Noise(random));
             played.Time.Advance(TimeSpan.FromMinutes(1));
             if (minute % 10 == 0)
             {
-                played.Monitor.NoteMessage("press-1");
+                played.Monitor.NoteMessage("press-1", FieldSigns.All);
             }
         }
 

@@ -70,11 +70,11 @@ public sealed class LearningStateTests
     public void The_first_values_come_at_once_and_later_ones_cause_no_message(bool isMetered, bool sendsHistory, int messages)
     {
         var monitor = Monitor(["x"], isMetered, sendsHistory);
-        monitor.NoteMessage(string.Empty);
+        monitor.NoteMessage(string.Empty, FieldSigns.All);
         var states = Turn(monitor);
         for (var second = 1; second < 600; second++)
         {
-            monitor.NoteMessage(string.Empty);
+            monitor.NoteMessage(string.Empty, FieldSigns.All);
             monitor.Take(string.Empty, [100 + (second % 3), 0.5f]);
             states.AddRange(Turn(monitor));
         }
@@ -87,7 +87,7 @@ public sealed class LearningStateTests
     public void Eight_values_are_shown_the_most_unusual_first_and_none_that_is_missing()
     {
         var monitor = Monitor(["a", "b", "c", "d", "e", "f"]);
-        monitor.NoteMessage(string.Empty);
+        monitor.NoteMessage(string.Empty, FieldSigns.All);
         monitor.Lessons.Learn(
             LiveTopic.All,
             [.. Enumerable.Range(0, 60).Select(row => new HistoryRow(_time.GetUtcNow(), [.. Enumerable.Repeat(row % 3f, 12)], false))]

@@ -140,7 +140,7 @@ public sealed class ManyDevicesTests
         var monitor = new DatasetMonitor(MonitorRules.Of(new() { Dataset = "rooms", SilentAfter = "1h" }, PlayedRoom.Dataset), time);
         for (var device = 0; device < Devices; device++)
         {
-            monitor.NoteMessage($"r{device}");
+            monitor.NoteMessage($"r{device}", FieldSigns.All);
             monitor.Take($"r{device}", [4, 60]);
         }
 

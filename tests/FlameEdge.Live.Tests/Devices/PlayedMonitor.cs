@@ -60,7 +60,7 @@ internal sealed class PlayedMonitor
             Time.Advance(TimeSpan.FromSeconds(1));
             foreach (var (device, window) in windows)
             {
-                Monitor.NoteMessage(device);
+                Monitor.NoteMessage(device, FieldSigns.All);
                 Monitor.Take(device, window);
             }
 

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 using static FlameEdge.Tests.Live.Devices.PlayedRoom;
 
 namespace FlameEdge.Tests.Live.Devices;
@@ -79,7 +80,7 @@ public sealed class RestartTests
             played.Time.Advance(TimeSpan.FromSeconds(1));
             if (second % every == 0)
             {
-                played.Monitor.NoteMessage("a");
+                played.Monitor.NoteMessage("a", FieldSigns.All);
             }
 
             var stored = played.Monitor.TakeDue().Memories.Count;

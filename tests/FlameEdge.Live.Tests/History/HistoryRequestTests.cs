@@ -182,7 +182,7 @@ public sealed class HistoryRequestTests
     public void Too_many_at_once_are_told_to_ask_again()
     {
         var played = new Devices.PlayedMonitor();
-        played.Monitor.NoteMessage("press-1");
+        played.Monitor.NoteMessage("press-1", FieldSigns.All);
 
         var told = Enumerable.Range(0, 20).Select(mark => played.Monitor.Requests.Command("press-1", $"history 8h {mark}")).ToList();
 

@@ -2,6 +2,7 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Telemetry;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Live.HomeAssistant;
@@ -24,7 +25,7 @@ public sealed class AnnouncedClassesTests
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs, _) =>
             Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}")
         );
-        monitor.NoteMessage("press-1");
+        monitor.NoteMessage("press-1", FieldSigns.All);
 
         monitor.Model.Use(new Named("healthy", "bearing"));
         Assert.Equal(["press-1: healthy, bearing"], Announced(monitor));

@@ -47,7 +47,7 @@ public sealed class AnnouncedEntitiesTests
         var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), s_terms) { Entities = entities };
         var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), announcement.Of);
 
-        monitor.NoteMessage("oven-1");
+        monitor.NoteMessage("oven-1", FieldSigns.All);
         monitor.AnnounceAgain();
 
         var messages = monitor.TakeDue().Posts.Where(static post => post.Kind == LiveKind.Discovery);
@@ -112,7 +112,7 @@ public sealed class AnnouncedEntitiesTests
     public void A_forgotten_device_loses_its_announcement_before_its_state()
     {
         var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _, _) => [1]);
-        monitor.NoteMessage("oven-1");
+        monitor.NoteMessage("oven-1", FieldSigns.All);
         monitor.TakeDue();
 
         Assert.Null(monitor.Requests.Command("oven-1", "forget"));
@@ -128,7 +128,7 @@ public sealed class AnnouncedEntitiesTests
         var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Entities = _entities };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), announcement.Of);
 
-        monitor.NoteMessage("oven-1");
+        monitor.NoteMessage("oven-1", FieldSigns.All);
 
         var message = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
         Assert.Equal("°C", (string?)JsonNode.Parse(message)?["cmps"]?["heat_value"]?["unit_of_meas"]);

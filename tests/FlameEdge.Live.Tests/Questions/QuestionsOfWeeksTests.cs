@@ -1,4 +1,5 @@
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live.Questions;
@@ -45,7 +46,7 @@ public sealed class QuestionsOfWeeksTests
             played.Time.Advance(TimeSpan.FromMinutes(5));
             foreach (var (number, device) in s_devices.Index())
             {
-                played.Monitor.NoteMessage(device);
+                played.Monitor.NoteMessage(device, FieldSigns.All);
                 played.Monitor.Take(device, [0.5f + (float)(random.NextDouble() * 0.1), window(minute / 60, number)]);
             }
 

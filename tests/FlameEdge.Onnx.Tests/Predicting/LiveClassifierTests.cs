@@ -34,7 +34,7 @@ public class LiveClassifierTests
     {
         using var model = new LearnedModel(s_rows);
         using var predictor = model.Open();
-        using var live = LiveClassifier.Open(
+        using var live = LiveClassifier.OpenerWith([])(
             File.ReadAllBytes(model.PathOf("predictor.onnx")),
             "predictor.onnx",
             ["x mean", "x max", "x std"],
@@ -67,7 +67,12 @@ public class LiveClassifierTests
             }
         );
         using var predictor = model.Open();
-        using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x", ofWindow], []);
+        using var live = LiveClassifier.OpenerWith([])(
+            File.ReadAllBytes(model.PathOf("predictor.onnx")),
+            "predictor.onnx",
+            ["x", ofWindow],
+            []
+        );
 
         var expected = predictor.Predict(new(1, [2.5f], []))[0];
 
@@ -78,7 +83,7 @@ public class LiveClassifierTests
     public void A_model_of_devices_with_scales_of_their_own_takes_it_from_the_windows()
     {
         using var model = new LearnedModel(s_rows with { Standardize = "local", Features = [new() { Column = "x mean" }] });
-        using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x mean"], []);
+        using var live = LiveClassifier.OpenerWith([])(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x mean"], []);
         Assert.True(live.NeedsScale);
 
         live.ScaleBy([.. Enumerable.Range(0, 100).Select(row => new[] { 50f + (row % 10) })]);
@@ -89,7 +94,7 @@ public class LiveClassifierTests
     [Fact]
     public void A_users_own_classifier_takes_the_values_in_order_and_the_datasets_classes()
     {
-        using var live = LiveClassifier.Open(
+        using var live = LiveClassifier.OpenerWith([])(
             ModelBytes.Classifier().ToByteArray(),
             "mine.onnx",
             ["a", "b", "c", "d"],
@@ -108,7 +113,7 @@ public class LiveClassifierTests
         using var model = new LearnedModel(s_rows with { Features = [s_rows.Features[0], s_rows.Features[1] with { Column = "heat" }] });
         using var predictor = model.Open();
         var file = File.ReadAllBytes(model.PathOf("predictor.onnx"));
-        using var live = LiveClassifier.Open(file, "predictor.onnx", ["heat max", "heat mean", "x std"], []);
+        using var live = LiveClassifier.OpenerWith([])(file, "predictor.onnx", ["heat max", "heat mean", "x std"], []);
 
         var expected = predictor.Predict(new(1, [2.5f, 66], []))[0];
 
@@ -142,5 +147,5 @@ public class LiveClassifierTests
     }
 
     private static string Refusal(byte[] content, string[] values, string[] classes) =>
-        Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "m.onnx", values, classes)).Message;
+        Assert.Throws<ModelMismatchException>(() => LiveClassifier.OpenerWith([])(content, "m.onnx", values, classes)).Message;
 }

@@ -122,6 +122,6 @@ public class LiveNumbersTests
 
     private static INumberModel Open(LearnedModel model, params string[] values) =>
         Assert.IsAssignableFrom<INumberModel>(
-            LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", values, [])
+            LiveClassifier.OpenerWith([])(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", values, [])
         );
 }

@@ -29,7 +29,7 @@ public sealed class NeededInputsTests
     public void A_live_classifier_without_its_scale_fails_and_names_the_inputs()
     {
         using var model = new LearnedModel(Oven("local"));
-        using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "oven", ["heat"], []);
+        using var live = LiveClassifier.OpenerWith([])(File.ReadAllBytes(model.PathOf("predictor.onnx")), "oven", ["heat"], []);
 
         var error = Assert.Throws<InvalidOperationException>(() => live.Classify([210]));
         live.ScaleBy([

@@ -215,8 +215,8 @@ public sealed class TreeGraphTests
                 },
             ],
         };
-        using var classifier = LiveClassifier.Open(PredictorOf(s_presses), "predictor.onnx", ["pressure", "temperature"], []);
-        using var model = LiveClassifier.Open(PredictorOf(numbers), "predictor.onnx", ["pressure", "temperature"], []);
+        using var classifier = LiveClassifier.OpenerWith([])(PredictorOf(s_presses), "predictor.onnx", ["pressure", "temperature"], []);
+        using var model = LiveClassifier.OpenerWith([])(PredictorOf(numbers), "predictor.onnx", ["pressure", "temperature"], []);
 
         Assert.Equal(1 / (1 + Math.Exp(-2.25)), classifier.Classify([960, 60])!.Value.Confidence, 1e-6);
         Assert.Equal(

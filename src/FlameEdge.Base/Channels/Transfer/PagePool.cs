@@ -14,9 +14,6 @@ internal static class PagePool
     private const int MaxFree = 64;
     private static readonly ConcurrentBag<byte[]> s_free = [];
 
-    /// <summary>The number of unused pages in the pool.</summary>
-    public static int FreeCount => s_free.Count;
-
     /// <summary>Returns a page with undefined content.</summary>
     public static byte[] Rent() => s_free.TryTake(out var page) ? page : GC.AllocateUninitializedArray<byte>(PageBytes);
 

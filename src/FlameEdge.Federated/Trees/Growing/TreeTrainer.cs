@@ -23,10 +23,6 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
 
     private TreeModel Model => new(shape, _model);
 
-    /// <summary>Checks every value of a model.</summary>
-    /// <exception cref="PayloadException">The model is damaged, or has another shape.</exception>
-    public static void Check(TreeShape shape, ReadOnlySpan<float> model) => new TreeModel(shape, model).Check();
-
     /// <inheritdoc/>
     /// <remarks>The model has no trees. The seed gives the plan of the first round.</remarks>
     public void Initialize(ulong seed)

@@ -210,7 +210,7 @@ public sealed class NumberRunTests : IDisposable
             }
         );
         await Task.WhenAll(runs.Values.Select(run => run.RunAsync(TestContext.Current.CancellationToken)));
-        return (runs[top].Observer, (await RunSnapshot.TakeAsync(state, top, TestContext.Current.CancellationToken))!); // It has rounds.
+        return (runs[top].Observer, (await Snapshots.TakeAsync(state, top, TestContext.Current.CancellationToken))!); // It has rounds.
     }
 
     // Values ten times as large would move mean and deviation.

@@ -100,7 +100,7 @@ public class SampledJobTests
         var second = new MemoryStateStore();
         await Job(Flat(2, Steady, s_rounds), new(), first).RunAsync(TestContext.Current.CancellationToken);
 
-        var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
+        var snapshot = await Snapshots.TakeAsync(first, s_top, CancellationToken.None);
         await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);
 
         Assert.Equal(

@@ -165,7 +165,7 @@ public sealed class AddedClassTests
             Added = added,
         };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), new DeviceAnnouncement(new TestBoard(), new("gw-1"), terms).Of);
-        monitor.NoteMessage(string.Empty);
+        monitor.NoteMessage(string.Empty, FieldSigns.All);
         monitor.TakeDue();
 
         Assert.Null(await added.AddAsync("belt", terms.Classes, TestContext.Current.CancellationToken));

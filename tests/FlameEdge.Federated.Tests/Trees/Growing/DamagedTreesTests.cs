@@ -89,7 +89,7 @@ public sealed class DamagedTreesTests
                     for (var round = 0; round < shape.Rounds; round++)
                     {
                         grower.Step(new RoundChange(mean) { Rows = rows }, model);
-                        TreeTrainer.Check(shape, model);
+                        new TreeModel(shape, model).Check();
                     }
 
                     return grower.Gains.ToArray().All(gain => gain >= 0) && float.IsFinite(grower.Gains.ToArray().Sum());
