@@ -16,7 +16,7 @@ public class PublicTypeTests
         [typeof(FunctionTags), typeof(Programs), typeof(Codecs)], // roles
         [typeof(Seeds), typeof(PortableRandom), typeof(BatchOrder), typeof(FrozenTensors), typeof(SampleLosses)], // engines that train
         [typeof(Scoring), typeof(ScoreCounter), typeof(ClassCounter), typeof(NumberCounter)], // engines that score
-        [typeof(HelperDirectory)], // programs that connect Canoe sites themselves
+        [typeof(HelperDirectory)], // the guide to Canoe shows it without its name
     ];
 
     private static readonly HashSet<Type> s_all = [.. ApiPages.AllTypes];
