@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Testing;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Tests;
 
@@ -67,6 +68,9 @@ public sealed class ItemChangeTests : IDisposable
     [InlineData("telemetry.lathe.fields", "[]", "telemetry.lathe.fields")]
     [InlineData("datasets.inside.path", "\"../../other.csv\"", "dataset 'inside' names")]
     [InlineData("datasets.outside.label", "\"secret\"", "dataset 'outside' names")]
+    [InlineData("datasets.inside.label", "\"secret\"", "asks for the label 'secret' of a.csv")]
+    [InlineData("datasets.more", """{ "path": "a.csv", "label": "secret" }""", "asks for the label 'secret' of a.csv")]
+    [InlineData("datasets", """[{ "name": "inside", "path": "a.csv", "label": "secret" }]""", "asks for the label 'secret' of a.csv")]
     public void A_wrong_change_is_refused_and_stops_nothing(string key, string value, string why)
     {
         var (whole, report) = Post($$"""{"{{key}}":{{value}}}""");
@@ -98,6 +102,22 @@ public sealed class ItemChangeTests : IDisposable
             [_folder["data", "new.csv"], _folder["log.csv"]],
             whole.Settings.Datasets.Values.SelectMany(one => one.Source?.Paths ?? [])
         );
+    }
+
+    [Fact]
+    public void The_owners_declaration_binds_jobs_after_the_topic_has_removed_the_dataset()
+    {
+        var (whole, report) = Post("""{"datasets":[]}""");
+        var asked = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [_folder["data", "a.csv"]],
+            Label = "secret",
+        };
+
+        Assert.Empty(report.Refused);
+        Assert.Empty(whole.Settings.Datasets);
+        Assert.NotNull(whole.Settings.Declared.Refusal(new() { Id = new("look"), Source = asked }));
     }
 
     [Theory]

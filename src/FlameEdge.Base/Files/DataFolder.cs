@@ -9,6 +9,7 @@ internal sealed class DataFolder
     private const int BufferBytes = 1 << 16;
 
     private readonly string[] _folders;
+    private readonly string[] _closed = [];
 
     /// <param name="path">The data folder. It may be reached through links.</param>
     /// <param name="brought">The folder of the files that the job brought; null if it brought none.</param>
@@ -17,13 +18,16 @@ internal sealed class DataFolder
             .. new[] { path, brought }.OfType<string>().Select(folder => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder))),
         ];
 
-    private DataFolder() => _folders = [];
+    private DataFolder(string[] folders, string[] closed) => (_folders, _closed) = (folders, closed);
 
     /// <summary>Opens any file. Used for local commands and for the agent's own configuration.</summary>
-    public static DataFolder Everywhere { get; } = new();
+    public static DataFolder Everywhere { get; } = new([], []);
 
     /// <summary>True if no file is refused.</summary>
     public bool IsEverywhere => _folders.Length == 0;
+
+    /// <summary>Returns a folder that also refuses these files and folders of the gateway's owner, under any name.</summary>
+    public DataFolder Without(IEnumerable<string> declared) => new(_folders, [.. declared.Select(Resolved)]);
 
     /// <summary>Opens a file for reading.</summary>
     /// <param name="name">Its path; a relative one starts in the data folder.</param>
@@ -37,7 +41,13 @@ internal sealed class DataFolder
             return OpenAny(name);
         }
 
-        var file = OperatingSystem.IsLinux() ? OpenOnLinux(FullPath(name)) : OpenWithoutLinks(FullPath(name));
+        var path = FullPath(name);
+        if (_closed.Length > 0 && IsBelow(_closed, Path.Join(Resolved(path), "_")))
+        {
+            throw new RefusedFileException("the gateway's owner has declared it as a dataset; name that dataset under 'onBoard'");
+        }
+
+        var file = OperatingSystem.IsLinux() ? OpenOnLinux(path) : OpenWithoutLinks(path);
         if (!file.CanSeek)
         {
             file.Dispose();

@@ -120,14 +120,6 @@ public sealed record DatasetSpec
             TakesPlanes = asked.TakesPlanes,
             IsSolved = asked.IsSolved,
         };
-
-    /// <summary>Returns a copy in which the given folder controls access to all files.</summary>
-    internal DatasetSpec In(DataFolder folder) =>
-        this with
-        {
-            Source = Source is { } source ? source with { Folder = folder } : null,
-            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled with { Folder = folder })] },
-        };
 }
 
 /// <summary>Files with rows, or settings of generated rows.</summary>

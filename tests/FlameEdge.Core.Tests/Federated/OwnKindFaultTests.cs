@@ -4,6 +4,7 @@ using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Robust;
 using FlameEdge.Federated.Selection;
 using FlameEdge.Hosting;
+using FlameEdge.Hosting.Agents;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
@@ -122,7 +123,9 @@ public class OwnKindFaultTests
         Assert.Equal(1, new DatasetLoader().Survey(dataset).Rows);
         Assert.Contains(
             "outside",
-            Assert.Throws<DatasetException>(() => new DatasetLoader().Survey(dataset.In(new(folder["data"])))).Message,
+            Assert
+                .Throws<DatasetException>(() => new DatasetLoader().Survey(DeclaredFiles.None.Confine(dataset, new(folder["data"]))))
+                .Message,
             StringComparison.Ordinal
         );
         Assert.Equal(1, calls);

@@ -1,6 +1,7 @@
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Hosting.Agents;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
@@ -60,12 +61,12 @@ public sealed class OutsideNamesTests : IDisposable
 
         Assert.Contains(
             "a link leads out of it",
-            Assert.Throws<DatasetException>(() => loader.Load(dataset.In(Data))).Message,
+            Assert.Throws<DatasetException>(() => loader.Load(DeclaredFiles.None.Confine(dataset, Data))).Message,
             StringComparison.Ordinal
         );
         Assert.Contains(
             "a link leads out of it",
-            Assert.Throws<DatasetException>(() => loader.LoadReleased(dataset.In(Data))).Message,
+            Assert.Throws<DatasetException>(() => loader.LoadReleased(DeclaredFiles.None.Confine(dataset, Data))).Message,
             StringComparison.Ordinal
         );
     }

@@ -12,6 +12,9 @@ internal sealed record AgentFacts
     /// <summary>Datasets on board by name, for jobs that only name them.</summary>
     public IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; init; } = new Dictionary<DatasetId, DatasetSpec>();
 
+    /// <summary>The files that the gateway's own configuration declares.</summary>
+    public DeclaredFiles Declared { get; init; } = DeclaredFiles.None;
+
     /// <summary>Datasets that are collected here while the agent runs, for jobs that only name them.</summary>
     public IReadOnlySet<DatasetId> Collected { get; init; } = new HashSet<DatasetId>();
 

@@ -24,11 +24,13 @@ internal sealed class DataAccess(
             ? full
             : full + Path.DirectorySeparatorChar;
 
+    private readonly DataFolder _folder = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
+
     /// <summary>The full path of the data folder.</summary>
     public string Root => _root;
 
-    /// <summary>Opens the files that the job names. A valid path may still lead outside through a link.</summary>
-    public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
+    /// <summary>Opens the job's model and stream. A valid path may still lead outside through a link, or to a declared file.</summary>
+    public DataFolder Folder => facts().Declared.Guard(_folder);
 
     /// <summary>True for a dataset that the job only names and the agent does not have.</summary>
     public bool IsAbsent(DatasetSpec dataset) =>
@@ -38,25 +40,28 @@ internal sealed class DataAccess(
         && !IsCollected(own, dataset);
 
     /// <summary>The dataset with its paths resolved for this agent. It has no source if it is collected on board.</summary>
-    /// <exception cref="TopologyException">The dataset names a file that the job may not read. The message names the file.</exception>
+    /// <exception cref="TopologyException">The job may not read a file, or not in this way. The message names the file.</exception>
     /// <exception cref="DatasetException">The job only names the dataset, and this agent does not have it.</exception>
     public DatasetSpec Resolve(DatasetSpec dataset)
     {
-        if (dataset.Source is null)
+        var declared = facts().Declared;
+        var asked = dataset with
         {
-            var id = OwnOf(dataset);
-            return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? own.As(dataset, Pooled(dataset))
-                : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
-                : throw new DatasetException(
-                    $"dataset '{id}' is not on this gateway; declare it under datasets or telemetry in the agent's configuration"
-                );
+            Source = dataset.Source is { } source ? Resolve(source) : null,
+            Standardize = dataset.Standardize with { Pool = [.. dataset.Standardize.Pool.Select(Resolve)] },
+        };
+        asked = declared.Refusal(asked) is { } why ? throw new TopologyException(why) : declared.Confine(asked, _folder);
+        if (asked.Source is not null)
+        {
+            return asked;
         }
 
-        return dataset with
-        {
-            Source = Resolve(dataset.Source),
-            Standardize = Pooled(dataset),
-        };
+        var id = OwnOf(asked);
+        return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? own.As(asked, asked.Standardize)
+            : IsCollected(id, asked) ? asked with { Id = id }
+            : throw new DatasetException(
+                $"dataset '{id}' is not on this gateway; declare it under datasets or telemetry in the agent's configuration"
+            );
     }
 
     /// <summary>Resolves a path of the job for this agent.</summary>
@@ -108,17 +113,10 @@ internal sealed class DataAccess(
     /// <summary>The dataset's name on this agent.</summary>
     public DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
 
-    private StandardizeSpec Pooled(DatasetSpec dataset) =>
-        dataset.Standardize with
-        {
-            Pool = [.. dataset.Standardize.Pool.Select(Resolve)],
-        };
-
     private SourceSpec Resolve(SourceSpec source) =>
         source with
         {
             Paths = [.. source.Paths.Select(Resolve)],
             LabelsPath = source.LabelsPath is { } labels ? Resolve(labels) : null,
-            Folder = Folder,
         };
 }

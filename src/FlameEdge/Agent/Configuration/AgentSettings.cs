@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
@@ -57,6 +58,13 @@ internal sealed class AgentSettings
 
     /// <summary>Datasets on board, by name.</summary>
     public IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; set; } = new Dictionary<DatasetId, DatasetSpec>();
+
+    /// <summary>The files of the gateway's own datasets. Configuration through the broker does not change them.</summary>
+    public DeclaredFiles Declared
+    {
+        get => field ??= new(Datasets.Values);
+        set;
+    }
 
     /// <summary>The agent's resource limits, before the profile and the policy apply.</summary>
     public AgentLimits Limits { get; set; } = new();

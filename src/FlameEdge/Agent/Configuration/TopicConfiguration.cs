@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Files;
+using FlameEdge.Hosting.Agents;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -76,7 +77,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         var whole = local.With(layer);
         var folder = new DataFolder(local.Settings.DataFolder);
         refused.AddRange(whole.Problems.Select(problem => new RefusedKey(problem.Key, problem.Message)));
-        refused.AddRange(FilesOutside(layer, whole, folder));
+        refused.AddRange(RefusedFiles(layer, whole, folder, local.Settings.Declared));
         layer = layer.Without(refused.Select(key => key.Key));
         refused.AddRange(local.With(layer).Settings.Telemetry.Refused.Select(item => new RefusedKey(item.Key, item.Text)));
         var accepted =
@@ -93,7 +94,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
             whole = local.With(accepted);
         }
 
-        Confine(accepted, whole, folder);
+        Confine(accepted, whole, folder, local.Settings.Declared);
         return new(whole, new ConfigReport(HashOf(json), refused, Changed(whole, started)))
         {
             Accepted = accepted,
@@ -108,7 +109,12 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         : !AgentPolicy.Allows(policy.ConfigKeys, path) ? "the gateway's policy does not allow this key to be set through the broker"
         : null;
 
-    private static IEnumerable<RefusedKey> FilesOutside(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
+    private static IEnumerable<RefusedKey> RefusedFiles(
+        ConfigLayer layer,
+        AgentConfiguration whole,
+        DataFolder folder,
+        DeclaredFiles declared
+    )
     {
         var faults =
             from dataset in RemoteDatasets(layer, whole)
@@ -116,13 +122,15 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
             let why = folder.Refusal(file)
             where why is not null
             select $"dataset '{dataset.Id}' names {file}: {why}";
-        return faults.Take(1).SelectMany(why => DatasetKeys(layer).Select(path => new RefusedKey(path, why)));
+        var excesses = RemoteDatasets(layer, whole).Select(declared.Refusal).OfType<string>();
+        return faults.Concat(excesses).Take(1).SelectMany(why => DatasetKeys(layer).Select(path => new RefusedKey(path, why)));
     }
 
     // A file may later be replaced by a link, so the files are checked again whenever they are opened.
-    private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
+    private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder, DeclaredFiles declared)
     {
-        var confined = RemoteDatasets(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
+        whole.Settings.Declared = declared;
+        var confined = RemoteDatasets(layer, whole).ToDictionary(dataset => dataset.Id, dataset => declared.Confine(dataset, folder));
         whole.Settings.Datasets = whole.Settings.Datasets.ToDictionary(
             one => one.Key,
             one => confined.GetValueOrDefault(one.Key, one.Value)

@@ -75,6 +75,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
                 Log = LimitsOf(settings).IsMetered is true || policy.History == false ? null : Log?.Lines,
             },
             Datasets = settings.Datasets,
+            Declared = settings.Declared,
             Collected = collected.Keys.ToHashSet(),
             Config = report,
             Alert = Disk?.StartFault,
