@@ -96,6 +96,8 @@ internal sealed partial class MqttChannel
             IsDirect ? PeerFrame.LongestPacket : int.MaxValue
         );
 
+    bool IPlacedChannel.IsJoined => _isJoined;
+
     int IPacketPort.RefusedPacketBytes => Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes);
 
     int IPacketPort.QuickPacketBytes => AvoidsBroker ? int.MaxValue : _session.Bulk.Speed.PacketBytes;

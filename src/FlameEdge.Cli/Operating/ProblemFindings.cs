@@ -57,7 +57,7 @@ internal static class ProblemFindings
     {
         var code = problem.Kind switch
         {
-            ProblemKinds.DeadController or ProblemKinds.Lost => ExitCode.TimedOut,
+            ProblemKinds.DeadController or ProblemKinds.Lost or ProblemKinds.Isolated => ExitCode.TimedOut,
             ProblemKinds.FailedJob => ExitCode.JobFailed,
             _ => ExitCode.BadData,
         };

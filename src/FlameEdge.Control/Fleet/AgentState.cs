@@ -108,6 +108,9 @@ public sealed record WorkReport
     /// <summary>The last round that it completed.</summary>
     public int? Round { get; init; }
 
+    /// <summary>The channels that it has joined, and on which it has seen none of its peers for 30 s. Missing if there are none.</summary>
+    public IReadOnlyList<string>? Alone { get; init; }
+
     /// <summary>The last checkpoint of a top aggregator that is done. The job completes when the controller has stored it.</summary>
     public CheckpointNote? Checkpoint { get; init; }
 

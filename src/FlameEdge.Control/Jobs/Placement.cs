@@ -55,6 +55,9 @@ internal sealed record PlacementOffer(
     /// </summary>
     internal long MemoryOfJob { get; init; }
 
+    /// <summary>True if a worker on the agent has met none of its peers. The agent is then the last choice.</summary>
+    internal bool IsIsolated { get; init; }
+
     /// <summary>Bytes left in the agent's task message for the job's next worker.</summary>
     internal int TaskBytesLeft { get; init; } = int.MaxValue;
 }

@@ -27,6 +27,9 @@ internal sealed class JobRunner(JobSetup setup)
     private volatile JobPlan _plan = setup.Plan;
     private bool _hasFormerTensors;
 
+    /// <summary>The open channels of the workers of this process.</summary>
+    public IEnumerable<IChannel> Channels => _open.Values.SelectMany(static channels => channels);
+
     /// <summary>Completes when all workers of this process have finished.</summary>
     /// <exception cref="InvalidOperationException">The setup has no engine.</exception>
     /// <exception cref="FlameEdgeException">The run fails because of the job, its data, its state, a peer or the broker.</exception>
@@ -96,7 +99,7 @@ internal sealed class JobRunner(JobSetup setup)
     {
         await CallerThread.LeaveAsync();
         _plan = latest;
-        foreach (var channel in _open.Values.SelectMany(channels => channels))
+        foreach (var channel in Channels)
         {
             await PlaceAsync(channel, latest, cancellationToken);
         }

@@ -27,6 +27,8 @@ internal sealed class BridgedChannel : IChannel, IPlacedChannel
 
     public IReadOnlyList<Peer> Peers => Present.Peers;
 
+    public bool IsJoined => _card is not null;
+
     private MemoryChannel Present => _ends[_isCut ? 1 : 0];
 
     public async Task SwitchAsync(bool isCut)

@@ -11,6 +11,7 @@ internal sealed class SimulatedSite(SimulatedFleet fleet)
     private readonly ConcurrentQueue<BridgedChannel> _channels = [];
     private readonly List<Device> _devices = [];
     private volatile bool _isCut;
+    private volatile bool _dropsChannels;
 
     /// <summary>Restarts a gateway at this site.</summary>
     public async Task AddAsync(Device device)
@@ -22,6 +23,9 @@ internal sealed class SimulatedSite(SimulatedFleet fleet)
     }
 
     public Task CutAsync() => SwitchAsync(isCut: true);
+
+    /// <summary>The bridge carries the fleet's messages, but none between workers. Call it before a job starts.</summary>
+    public void DropChannels() => _dropsChannels = true;
 
     /// <summary>Ends the cut. The bridge has kept nothing of that time.</summary>
     public Task MendAsync() => SwitchAsync(isCut: false);
@@ -46,7 +50,12 @@ internal sealed class SimulatedSite(SimulatedFleet fleet)
 
         public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken)
         {
-            var channel = new BridgedChannel(fleet, site._hub, endpoint, site._isCut);
+            var channel = new BridgedChannel(
+                fleet,
+                site._hub,
+                endpoint,
+                site._isCut || (site._dropsChannels && endpoint.Channel.Value != "spec")
+            );
             _opened.Enqueue(channel);
             site._channels.Enqueue(channel);
             return ValueTask.FromResult<IChannel>(channel);

@@ -48,6 +48,8 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel,
         }
     }
 
+    public bool IsJoined => Volatile.Read(ref _isHere);
+
     public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     public void CountInto(PeerMeter meter) => _meter = meter;

@@ -30,6 +30,8 @@ internal sealed class FleetView(TimeSpan grace)
     private ILookup<string, SeenAgent>? _holders;
     private TimeSpan _firstSeen;
 
+    public IsolatedAgents Isolated { get; } = new();
+
     /// <summary>All agents, in the order of their names.</summary>
     public IReadOnlyCollection<SeenAgent> Agents =>
         _sorted ??= [.. _agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];

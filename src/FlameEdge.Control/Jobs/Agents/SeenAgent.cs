@@ -128,7 +128,8 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     public bool Announces(string dataset) => Birth?.Datasets.Any(known => known.Name == dataset) == true;
 
-    private static WorkReport WithoutProgress(WorkReport report) => report with { Round = null, Known = null };
+    private static (WorkReport, int?) WithoutProgress(WorkReport report) =>
+        (report with { Round = null, Known = null, Alone = null }, report.Alone?.Count);
 
     private static bool IsUnderWay(WorkPhase? phase) => phase is WorkPhase.Starting or WorkPhase.Running or WorkPhase.Waiting;
 

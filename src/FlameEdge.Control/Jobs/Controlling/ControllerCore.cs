@@ -229,6 +229,7 @@ internal sealed class ControllerCore
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
             Deleted.All = memory.DeletedJobs?.FindAll(static job => job is { Job: not null, Versions: not null }) ?? [];
+            Fleet.Isolated.All = memory.Isolations?.FindAll(static one => one is { Agent: not null, Peers: not null }) ?? [];
             Privacy.Spent = memory.SpentPrivacy ?? [];
             Origin = memory.Origin;
             ConfigNumber = memory.ConfigNumber;
@@ -250,6 +251,7 @@ internal sealed class ControllerCore
             OtherEpochs = Claims.Others.Count > 0 ? Claims.Others : null,
             EndedRuns = Removals.Runs.Count > 0 ? Removals.Runs : null,
             DeletedJobs = Deleted.All.Count > 0 ? Deleted.All : null,
+            Isolations = Fleet.Isolated.All.Count > 0 ? Fleet.Isolated.All : null,
             SpentPrivacy = Privacy.Spent.Count > 0 ? Privacy.Spent : null,
             Numbers = Numbers.Highest,
             ConfigNumber = ConfigNumber,
@@ -299,6 +301,7 @@ internal sealed class ControllerCore
             }
         }
 
+        Fleet.Isolated.Review(Fleet, agent => MayWork(agent) && !Roster.Drained.Contains(agent));
         Roster.Configs.Store(effects);
         foreach (var name in Retired.TakeDue(now.Own, effects))
         {

@@ -19,7 +19,8 @@ internal sealed class JobLife
     private readonly HashSet<string> _restarted = new(StringComparer.Ordinal);
     private readonly WorkerPlaces _places;
     private readonly WorkerRetries _retries;
-    private readonly DrainedWorkers _drained;
+    private readonly IsolatedWorkers _isolated;
+    private readonly LeavingWorkers _leaving;
     private readonly TopReports _reports;
     private bool _hasNewRounds;
 
@@ -28,7 +29,8 @@ internal sealed class JobLife
         Record = record;
         var patterns = JobText.Patterns(record.Text);
         _places = new(record, new(record, patterns), _events);
-        _drained = new(record, _places, _events);
+        _isolated = new(record);
+        _leaving = new(record, _places, _events);
         _retries = new(record, _places, _events, options.RetryAfter);
         Members = new(record, patterns, _places, _events);
         Results = new(record, _places);
@@ -194,7 +196,8 @@ internal sealed class JobLife
             }
 
             _retries.Retry(Reading, fleet, now, effects);
-            _drained.Move(job, fleet, load, now);
+            _isolated.Find(Reading, fleet, now, effects);
+            _leaving.Move(job, fleet, load, now);
             _places.Move(job, fleet, load, now, effects);
             _places.Place(job, fleet, load, now);
             _places.Lease(job, fleet);

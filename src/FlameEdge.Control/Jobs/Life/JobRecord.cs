@@ -258,6 +258,9 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     /// <inheritdoc cref="PrivacyAccounts.Spent"/>
     public Dictionary<string, List<SpentRounds>>? SpentPrivacy { get; init; }
 
+    /// <summary>The placements that have met no peer; null for none.</summary>
+    public List<Agents.Isolation>? Isolations { get; init; }
+
     /// <summary>The agents that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }
 

@@ -69,7 +69,7 @@ internal sealed class WorkerRecord
     /// <summary>When the worker is tried again; null if it does not wait for a retry.</summary>
     public DateTimeOffset? RetryAt { get; set; }
 
-    /// <summary>True if the worker must leave its agent, because that agent is drained and another one can run it.</summary>
+    /// <summary>True if the worker must leave its agent, which is drained or isolated, and another one can run it.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>SHA-256 of the checkpoint this placement starts from; null for none.</summary>

@@ -7,14 +7,16 @@ internal sealed class AgentHeap(IReadOnlyList<PlacementOffer> offers, OfferJudge
 {
     private readonly PriorityQueue<int, Rank> _heap = new(offers.Select(static (offer, index) => (index, RankOf(offer))), Order);
 
-    /// <summary>The order of agents: the one with the fewest workers comes first.</summary>
+    /// <summary>The order of agents: the one with the fewest workers comes first, and isolated ones come last.</summary>
     public static Comparer<Rank> Order { get; } =
         Comparer<Rank>.Create(
             static (one, other) =>
-                one.Workers != other.Workers ? one.Workers.CompareTo(other.Workers) : string.CompareOrdinal(one.Agent, other.Agent)
+                one.IsIsolated != other.IsIsolated ? one.IsIsolated.CompareTo(other.IsIsolated)
+                : one.Workers != other.Workers ? one.Workers.CompareTo(other.Workers)
+                : string.CompareOrdinal(one.Agent, other.Agent)
         );
 
-    public static Rank RankOf(PlacementOffer offer) => new(offer.Workers, offer.Birth.Agent);
+    public static Rank RankOf(PlacementOffer offer) => new(offer.IsIsolated, offer.Workers, offer.Birth.Agent);
 
     /// <summary>The first agent that fits and has not refused the worker; null if there is none.</summary>
     public string? Best(IReadOnlyDictionary<string, string> refused)
@@ -40,5 +42,5 @@ internal sealed class AgentHeap(IReadOnlyList<PlacementOffer> offers, OfferJudge
     }
 
     /// <summary>The sort key of an agent.</summary>
-    internal readonly record struct Rank(int Workers, string Agent);
+    internal readonly record struct Rank(bool IsIsolated, int Workers, string Agent);
 }

@@ -72,6 +72,7 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
         var jobs = share.Models.Count + (share.Models.ContainsKey(job) ? 0 : 1);
         return new(offer.Birth, share.Workers, share.Memory, share.Storage)
         {
+            IsIsolated = fleet.Isolated.Contains(offer.Birth.Agent),
             MemoryOfJob = share.Models.GetValueOrDefault(job),
             TaskBytesLeft = largestTask - share.Bytes - (jobs * JobBytes),
         };

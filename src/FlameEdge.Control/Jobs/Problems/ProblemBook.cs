@@ -91,6 +91,7 @@ internal sealed class ProblemBook(ControllerCore core)
     {
         var before = Open.DistinctBy(static problem => problem.Key).ToDictionary(static problem => problem.Key);
         var found = AgentProblems.Find(core, now, effects).Concat(JobProblems.Find(core)).Concat(ModelProblemSource.Find(core));
+        found = found.Concat(core.Fleet.Isolated.Problems());
         List<FleetProblem> open = [];
         foreach (var problem in found.DistinctBy(static problem => problem.Key))
         {
@@ -115,6 +116,7 @@ internal sealed class ProblemBook(ControllerCore core)
         {
             { Kind: ProblemKinds.Lost, Agent: { } agent } => AgentProblems.EndingOf(core, agent) is null,
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) is null,
+            { Kind: ProblemKinds.Isolated } => false,
             _ => ModelProblemSource.IsUncertain(core, problem, start, now, effects),
         };
 

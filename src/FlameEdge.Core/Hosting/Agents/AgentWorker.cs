@@ -242,6 +242,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         finally
         {
+            NoteAlone(null);
             await _deaths.EndAsync();
             _handover = _ended is { HasModel: true } ? _handover : null;
             foreach (var backend in backends)
@@ -275,6 +276,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     // Stops the run when it may not continue, and passes new placements to it.
     private async Task GuardAsync(Task run, JobRunner runner, JobPlan plan, CancellationTokenSource stop)
     {
+        var lonely = new LonelyChannels(_core.Setup.Time);
         while (!run.IsCompleted)
         {
             var changed = _pulse.Next;
@@ -285,6 +287,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 return;
             }
 
+            NoteAlone(lonely.Among(runner.Channels));
             if (_order.Plan is { } latest && latest != plan)
             {
                 plan = latest;
@@ -432,6 +435,14 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         if (_report.Phase == WorkPhase.Running)
         {
             SetReport(WorkPhase.Running, need);
+        }
+    }
+
+    private void NoteAlone(IReadOnlyList<string>? channels)
+    {
+        if (!ReferenceEquals(channels, _report.Alone))
+        {
+            SetReport(_report with { Alone = channels });
         }
     }
 

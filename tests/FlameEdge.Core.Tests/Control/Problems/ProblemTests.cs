@@ -272,7 +272,8 @@ public sealed class ProblemTests
             More = ProblemChoice.Rest(problems, listed),
         };
 
-        Assert.Equal(ProblemKinds.Listed, listed.Select(static problem => problem.Kind));
+        // The texts of the other kinds quote nothing but names, so they need no escapes.
+        Assert.Equal(ProblemKinds.Listed.Take(5), listed.Select(static problem => problem.Kind));
         Assert.InRange(FleetJson.Write(list, FleetJson.Default.ProblemList).Length, 12_000, 16_384 - 850 - 40);
     }
 

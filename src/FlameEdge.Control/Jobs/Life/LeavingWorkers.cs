@@ -7,12 +7,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>
-/// Moves workers from drained agents to other agents that can run them. A worker starts elsewhere only after its former agent has confirmed
-/// a task without it, so it never runs twice.
+/// Moves isolated workers, and those of drained agents, to other agents that can run them. A worker starts elsewhere only after its former
+/// agent has confirmed a task without it, so it never runs twice.
 /// </summary>
 /// <param name="places">Begins new placements.</param>
 /// <param name="events">Receives an event for each move.</param>
-internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List<JobEvent> events)
+internal sealed class LeavingWorkers(JobRecord record, WorkerPlaces places, List<JobEvent> events)
 {
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
     {
@@ -21,14 +21,17 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
         )
         {
             var from = worker.Agent!; // The loop takes only workers that have an agent.
-            if (fleet.Find(from) is not { IsUp: true } agent || !agent.IsDraining || places.Reading.IsBound(worker))
+            var isolation = fleet.Isolated.Of(record, worker);
+            if (fleet.Find(from) is not { IsUp: true } agent || (!agent.IsDraining && isolation is null) || places.Reading.IsBound(worker))
             {
                 worker.IsLeaving = false;
                 continue;
             }
 
             places.Unload(load, worker);
-            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
+            var choice = isolation is null
+                ? load.Choose(record.Job, job, worker, record.ModelFile)
+                : NearPeers(job, worker, isolation, fleet, load);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
                 events.Add(
@@ -40,7 +43,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
                         From = from,
                         To = to,
                         Attempt = worker.Attempt + 1,
-                        Why = $"{from} is drained",
+                        Why = isolation is null ? $"{from} is drained" : $"it has met none of its peers on {from}",
                     }
                 );
                 worker.IsLeaving = false;
@@ -52,6 +55,23 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             }
 
             places.Load(load, worker);
+        }
+    }
+
+    // If the fault is with the peers, the worker would otherwise try each agent of the fleet in turn.
+    private PlacementChoice NearPeers(JobSpec job, WorkerRecord worker, Isolation isolation, FleetView fleet, FleetLoad load)
+    {
+        return Among(isolation.Peers.Contains) is { Agent: not null } near ? near : Among(static _ => true);
+
+        PlacementChoice Among(Predicate<string> isWanted)
+        {
+            var limited = worker.Copy();
+            foreach (var agent in fleet.Agents.Where(agent => !isWanted(agent.Name) || fleet.Isolated.Contains(agent.Name)))
+            {
+                limited.Refused[agent.Name] = "it may not reach the worker's peers";
+            }
+
+            return load.Choose(record.Job, job, limited, record.ModelFile);
         }
     }
 }
