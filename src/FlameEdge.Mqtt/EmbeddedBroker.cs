@@ -233,7 +233,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         if (
             _routes is not null
             && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
-            && topic.StartsWith(_options.IndexedTopics!, StringComparison.Ordinal)
+            && Array.Exists(_options.IndexedTopics!, start => topic.StartsWith(start, StringComparison.Ordinal))
         ) // Routes exist only if IndexedTopics is set, so it is not null.
         {
             publish.ProcessPublish = false;

@@ -50,9 +50,9 @@ public sealed class EmbeddedBrokerOptions
     public int MaximumPacketBytes { get; set; } = 1024 * 1024;
 
     /// <summary>
-    /// The prefix of the topics whose receivers are found by an index; null for no index. Only for a broker without logins.
+    /// The prefixes of the topics whose receivers are found by an index; null for no index. Only for a broker without logins.
     /// </summary>
-    internal string? IndexedTopics { get; set; }
+    internal string[]? IndexedTopics { get; set; }
 
     internal bool HasPasswords => PasswordFile is not null || Passwords.Count > 0;
 

@@ -18,7 +18,7 @@ internal sealed class IndexedRoutes
 
     private readonly Lock _gate = new();
 
-    // Indexed by the filter's last level, then by filter, then by client. Workers' filters end with a worker or a role.
+    // Indexed by the filter's end, then by filter, then by client. Workers' filters end with an agent, and with a worker or a role.
     private readonly Dictionary<string, Dictionary<string, Dictionary<string, Route>>> _routes = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (IDictionary Session, HashSet<string> Filters)> _clients = new(StringComparer.Ordinal);
 
@@ -38,7 +38,8 @@ internal sealed class IndexedRoutes
         var receivers = new Dictionary<string, Route>(StringComparer.Ordinal);
         lock (_gate)
         {
-            Find(LastLevel(message.Topic), message.Topic, sender, receivers);
+            Find(EndOf(message.Topic), message.Topic, sender, receivers);
+            Find(message.Topic[(message.Topic.LastIndexOf('/') + 1)..], message.Topic, sender, receivers);
             Find(Open, message.Topic, sender, receivers);
         }
 
@@ -50,7 +51,14 @@ internal sealed class IndexedRoutes
         return receivers.Count;
     }
 
-    private static string LastLevel(string text) => text[(text.LastIndexOf('/') + 1)..] is not "+" and var level ? level : Open;
+    // The last two levels, as far as they are no wildcards.
+    private static string EndOf(string text) =>
+        text.Split('/') switch
+        {
+            [.., "+" or Open] => Open,
+            [.., not "+" and var before, var last] => $"{before}/{last}",
+            var levels => levels[^1],
+        };
 
     private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel maxQuality) =>
         new()
@@ -85,7 +93,7 @@ internal sealed class IndexedRoutes
     {
         var client = added.ClientId;
         var filter = added.TopicFilter.Topic;
-        var level = LastLevel(filter);
+        var level = EndOf(filter);
         var filters = _routes.GetValueOrDefault(level) ?? (_routes[level] = new(StringComparer.Ordinal));
         var clients = filters.GetValueOrDefault(filter) ?? (filters[filter] = new(StringComparer.Ordinal));
         clients[client] = new(added.Session, added.TopicFilter.QualityOfServiceLevel, added.TopicFilter.NoLocal);
@@ -101,10 +109,10 @@ internal sealed class IndexedRoutes
             return;
         }
 
-        var filters = _routes[LastLevel(filter)];
+        var filters = _routes[EndOf(filter)];
         if (filters[filter].Remove(client) && filters[filter].Count == 0 && filters.Remove(filter) && filters.Count == 0)
         {
-            _routes.Remove(LastLevel(filter));
+            _routes.Remove(EndOf(filter));
         }
     }
 

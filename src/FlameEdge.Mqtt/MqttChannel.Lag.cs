@@ -1,4 +1,3 @@
-using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Topology;
@@ -19,6 +18,15 @@ internal sealed partial class MqttChannel : ISlowChannel
     /// <summary>Called when the agent's line has been busy for a while.</summary>
     internal void AnnounceBusy() => _exchange.AnnounceBusy();
 
+    /// <summary>Announces the worker's note again, with the newest state. At most one task waits.</summary>
+    internal void Renew()
+    {
+        if (!IsDisposed && Interlocked.Exchange(ref _isLagDue, 1) == 0)
+        {
+            _lagging.AddOnPool(RenewAsync);
+        }
+    }
+
     private void TakeLag(WorkerId worker)
     {
         if (_presence.NoteOf(worker) is { } note)
@@ -27,16 +35,7 @@ internal sealed partial class MqttChannel : ISlowChannel
         }
     }
 
-    // At most one task waits, and it reads the newest state.
-    private void FollowLag()
-    {
-        if (!IsDisposed && Interlocked.Exchange(ref _isLagDue, 1) == 0)
-        {
-            _lagging.AddOnPool(FollowLagAsync);
-        }
-    }
-
-    private async Task FollowLagAsync(CancellationToken stopping)
+    private async Task RenewAsync(CancellationToken stopping)
     {
         using var held = await _membership.EnterAsync(stopping);
         Interlocked.Exchange(ref _isLagDue, 0);
@@ -59,11 +58,7 @@ internal sealed partial class MqttChannel : ISlowChannel
             await _roleTopic.ReturnAsync(cancellationToken);
         }
 
-        var whole = note with { Overdue = lag.Overdue, Fetches = lag.Fetches ? true : null };
-        await _session.RetainAsync(
-            _hereTopic,
-            JsonSerializer.SerializeToUtf8Bytes(whole, PresenceJson.Default.HereNote),
-            cancellationToken
-        );
+        var whole = note with { Overdue = lag.Overdue, Fetches = lag.Fetches ? true : null, Bridged = _session.IsBridged ? true : null };
+        await _notes.AnnounceAsync(whole, cancellationToken);
     }
 }

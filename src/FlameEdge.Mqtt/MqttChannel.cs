@@ -1,11 +1,13 @@
 using System.Buffers;
-using System.Collections.Concurrent;
+using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Channels.Transfer;
+using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Mqtt.Direct;
+using FlameEdge.Mqtt.Presence;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -22,21 +24,21 @@ internal sealed partial class MqttChannel
         IChannelDiagnostics,
         IPacketPort
 {
-    // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
+    // The bytes that a topic of up to 256 bytes, the sender's name and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
 
     private readonly MqttSession _session;
     private readonly Exchange _exchange;
     private readonly PresenceTable _presence;
     private readonly AsyncLock _membership = new();
-    private readonly string _hereTopic;
+    private readonly string _recordTopic;
+    private readonly byte[] _envelope;
     private readonly string[] _dataFilters;
     private readonly PlacementDictionary _placement;
     private readonly RetainedRecheck _recheck;
+    private readonly BrokerSender _broker;
     private readonly DirectSender? _direct;
     private readonly PresenceFilters _filters;
-    private readonly PresenceQuestions _questions;
-    private readonly ConcurrentDictionary<WorkerId, long> _unseen = new();
     private volatile string[] _presenceFilters = [];
     private volatile bool _isJoined;
     private int _isDisposed;
@@ -51,22 +53,24 @@ internal sealed partial class MqttChannel
         var logger = session.Loggers.CreateLogger<Exchange>();
         _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger)
         {
-            UnseenRun = NoteUnseen,
-            LagChanged = FollowLag,
+            Unseen = KeepEarly,
+            LagChanged = Renew,
         };
-        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed)
-        {
-            PeerReconnected = RepeatPresence,
-        };
+        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed);
+        _broker = new(session, endpoint, _presence, () => _exchange.Listeners);
         _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Listeners) : null;
-        _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
-        _dataFilters = session.Topics.DataFilters(endpoint);
+        _recordTopic = session.Topics.Record(endpoint);
+        _envelope = Envelope.Of(endpoint.Self);
         _lagging = new(FailureLog.Of(logger, $"Following the pace of {endpoint.Self} on {endpoint.Channel}"));
-        _roleTopic = new(session.Bulk, _dataFilters[0], _lagging);
+
+        // Content is never broadcast, and a controller has that channel for each job.
+        _roleTopic = new(session.Bulk, endpoint.Channel == ContentEndpoint.Channel ? [] : session.Topics.RoleFilters(endpoint), _lagging);
+        _dataFilters = [session.Topics.WorkerFilter(endpoint), .. _roleTopic.Filters];
         _filters = new PresenceFilters(session, endpoint);
-        _questions = new PresenceQuestions(session, endpoint, _presence);
-        _questions.Start();
-        _recheck = new RetainedRecheck(FindMissingAsync, () => !_placement.Keys.All(_presence.IsConfirmed), session.Time, session.Logger);
+        _questions = new PresenceQuestions(endpoint, _presence, session.Time);
+        _notes = new PresenceSender(session, endpoint);
+        _notes.Start();
+        _recheck = new RetainedRecheck(AskMissingAsync, () => !_placement.Keys.All(_presence.IsConfirmed), session.Time, session.Logger);
         _recheck.Start();
     }
 
@@ -93,7 +97,7 @@ internal sealed partial class MqttChannel
     int IPacketPort.MaximumPacketBytes =>
         Math.Min(
             Math.Min(_session.Control.MaximumPacketBytes, _session.Bulk.MaximumPacketBytes) - PacketOverhead,
-            IsDirect ? PeerFrame.LongestPacket : int.MaxValue
+            IsDirect ? PeerFrame.LongestPacket - Envelope.MaxBytes : int.MaxValue
         );
 
     bool IPlacedChannel.IsJoined => _isJoined;
@@ -127,6 +131,7 @@ internal sealed partial class MqttChannel
     {
         using var held = await _membership.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(_isDisposed != 0, this);
+        var isFirst = _note is null;
         if (!_isJoined)
         {
             // Subscribe before announcing, so that no packet is sent to a worker that cannot receive it.
@@ -140,6 +145,15 @@ internal sealed partial class MqttChannel
             Replica = card.Replica,
             Data = card.Data,
         };
+        if (isFirst)
+        {
+            await _session.RetainAsync(
+                _recordTopic,
+                JsonSerializer.SerializeToUtf8Bytes(_note, PresenceJson.Default.HereNote),
+                cancellationToken
+            );
+        }
+
         await AnnounceAsync(_note, cancellationToken);
     }
 
@@ -154,7 +168,7 @@ internal sealed partial class MqttChannel
         Unlisten();
         try
         {
-            await _session.ClearAsync(_hereTopic, cancellationToken);
+            await Task.WhenAll(_notes.LeaveAsync(cancellationToken), _session.ClearAsync(_recordTopic, cancellationToken));
         }
         finally
         {
@@ -188,9 +202,8 @@ internal sealed partial class MqttChannel
             await _session.Control.UnsubscribeAsync([.. former.Except(_presenceFilters, StringComparer.Ordinal)], cancellationToken);
         }
 
-        // Read the presence notes of the new peers again. Notes that came through a wildcard were ignored while these peers were not
-        // placed.
-        await AskAsync(_filters.Of(added, _presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
+        // The presence of these peers was ignored while they had no place.
+        _notes.Ask(added.Select(static peer => peer.Value));
     }
 
     public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
@@ -220,18 +233,16 @@ internal sealed partial class MqttChannel
         }
 
         await _recheck.DisposeAsync();
-        await _questions.DisposeAsync();
+        await _notes.DisposeAsync();
         _presence.Dispose();
         await _exchange.DisposeAsync();
     }
 
-    async ValueTask IPacketPort.SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken)
-    {
-        foreach (var addressee in _direct?.Send(to, packet, isBulk) ?? [to])
-        {
-            await _session.LinkFor(isBulk).PublishOnceAsync(_session.Topics.Data(Endpoint, addressee), packet, cancellationToken);
-        }
-    }
+    ValueTask IPacketPort.SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken) =>
+        SendAsync(to, packet, isShared: false, isBulk, cancellationToken);
+
+    ValueTask IPacketPort.ShareAsync(ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken) =>
+        SendAsync(null, packet, isShared: true, isBulk, cancellationToken);
 
     /// <summary>True if packets or presence come through this filter.</summary>
     internal bool Needs(string filter) => _dataFilters.Concat(_presenceFilters).Contains(filter, StringComparer.Ordinal);
@@ -243,69 +254,50 @@ internal sealed partial class MqttChannel
     internal IReadOnlyList<HereNote> NotesOf(AgentId agent) => _presence.NotesOf(agent);
 
     /// <summary>Accepts a packet if it is addressed to this worker or its role.</summary>
-    internal void Take(DataTopic topic, ReadOnlySequence<byte> packet)
+    internal void Take(DataTopic topic, ReadOnlySequence<byte> message)
     {
         var isMine =
             topic.Channel == Endpoint.Channel
             && topic.Group == Endpoint.Group
             && topic.Job == Endpoint.Job
             && (topic.To == Endpoint.Self.Value || topic.To == Endpoint.Role.Value);
-        var isOwn = topic.Worker == Endpoint.Self && topic.Agent == Endpoint.Agent;
-        if (!isMine || isOwn)
+        if (!isMine)
         {
             return;
         }
 
-        if (PresenceQuestions.IsQuestion(packet))
+        if (Envelope.Open(message) is not var (sender, packet))
         {
-            TakeQuestion(topic);
+            _exchange.TakeNameless(topic.Agent);
         }
-        else
+        else if (sender != Endpoint.Self || topic.Agent != Endpoint.Agent)
         {
             _direct?.Heard(topic.Agent);
-            _exchange.Take(topic.Agent, topic.Worker, packet);
+            _exchange.Take(topic.Agent, sender, packet);
         }
-    }
-
-    /// <summary>Handles a worker's presence note. An empty note means that it was cleared.</summary>
-    internal void Here(HereTopic topic, byte[] note)
-    {
-        if (
-            topic.Channel != Endpoint.Channel
-            || topic.Group != Endpoint.Group
-            || topic.Job != Endpoint.Job
-            || topic.Worker == Endpoint.Self
-        )
-        {
-            return;
-        }
-
-        var read = PresenceJson.ReadHere(note);
-        if (read is not null || note.Length == 0)
-        {
-            _presence.Here(topic.Agent, topic.Worker, read);
-            TakeLag(topic.Worker);
-            NotifyPresenceChanged();
-        }
-    }
-
-    /// <summary>Handles an agent's heartbeat.</summary>
-    internal void Alive(AgentId agent, AliveNote note)
-    {
-        _presence.Alive(agent, note);
-        NotifyPresenceChanged();
-    }
-
-    /// <summary>Called when the control connection is new, before the retained presence notes arrive again.</summary>
-    internal void Connecting()
-    {
-        _presence.Reconnected();
-        _questions.Reset();
-        _recheck.Restart();
     }
 
     /// <summary>Called when one of the connections is usable again.</summary>
     internal void Reconnected() => _exchange.Reconnected();
+
+    private async ValueTask SendAsync(
+        WorkerId? to,
+        ReadOnlySequence<byte> packet,
+        bool isShared,
+        bool isBulk,
+        CancellationToken cancellationToken
+    )
+    {
+        var message = Envelope.Wrap(_envelope, packet);
+        foreach (var addressee in _direct?.Send(to, message, isBulk) ?? [to])
+        {
+            await (
+                addressee is { } worker
+                    ? _broker.SendAsync(worker, message, isBulk, cancellationToken)
+                    : _broker.BroadcastAsync(message, isShared, isBulk, cancellationToken)
+            );
+        }
+    }
 
     // The link keeps the filters of a failed subscribe too, so they are released after a failure. The channel can then join again.
     private async Task ListenAsync(CancellationToken cancellationToken)
@@ -319,7 +311,6 @@ internal sealed partial class MqttChannel
             await _session.Bulk.SubscribeAsync(_dataFilters, cancellationToken);
             held = _presenceFilters;
             await _session.Control.SubscribeAsync(held, cancellationToken);
-            await AskAsync(_filters.Unread(held), cancellationToken);
         }
         catch
         {
@@ -337,94 +328,13 @@ internal sealed partial class MqttChannel
         _session.Unlisten(this);
         _presence.Clear();
         _questions.Reset();
+        _early.Clear();
         _exchange.Leave();
     }
 
     private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) =>
         Task.WhenAll(
             _session.Control.UnsubscribeAsync(ofPresence, cancellationToken),
-            _session.Bulk.UnsubscribeAsync(_roleTopic.End(_dataFilters), cancellationToken)
+            _session.Bulk.UnsubscribeAsync([_session.Topics.WorkerFilter(Endpoint), .. _roleTopic.End()], cancellationToken)
         );
-
-    private void Arrived(Peer peer)
-    {
-        _exchange.Arrived(peer);
-        TakeLag(peer.Worker);
-        _questions.Found(peer.Worker);
-        RepeatPresence();
-    }
-
-    // Asks the broker first, and then the peers that are still missing.
-    private async Task FindMissingAsync(CancellationToken cancellationToken)
-    {
-        var unseen = _unseen.ToArray().ToDictionary();
-        _unseen.Clear();
-        RepeatPresence();
-        await AskAsync(_filters.Of(Missing(unseen), _presenceFilters), cancellationToken);
-        await _questions.AskAsync(_isJoined ? Missing(unseen) : [], cancellationToken);
-    }
-
-    // A channel that places its peers on demand does not know who may need this worker.
-    private void TakeQuestion(DataTopic from)
-    {
-        var isPlaced = _placement.TryGetValue(from.Worker, out var agent) && agent == from.Agent;
-        if (isPlaced || Endpoint.Wanted is not null)
-        {
-            _questions.Answer();
-        }
-
-        if (isPlaced && !_presence.IsConfirmed(from.Worker))
-        {
-            _questions.Heard(from.Worker);
-            _recheck.Hurry();
-        }
-    }
-
-    // The nodes of a cluster often lack a retained message, and older programs ask no questions. So they get a repeat without one.
-    private void RepeatPresence()
-    {
-        if (_isJoined && _session.Options.IsCluster)
-        {
-            _session.RepeatSoon(_session.Topics.Alive(_session.Agent));
-            _session.RepeatSoon(_hereTopic);
-        }
-    }
-
-    private void NotifyPresenceChanged()
-    {
-        if (IsDirect)
-        {
-            _session.Direct.PresenceChanged();
-        }
-    }
-
-    private void NoteUnseen(WorkerId worker, long incarnation)
-    {
-        _unseen[worker] = incarnation;
-        _questions.Heard(worker);
-        _recheck.Hurry();
-    }
-
-    // A peer also counts as missing if packets have arrived from a newer incarnation than the one in its presence note.
-    private KeyValuePair<WorkerId, AgentId>[] Missing(Dictionary<WorkerId, long> unseen)
-    {
-        var here = _exchange
-            .Peers.Where(peer => peer.Incarnation >= unseen.GetValueOrDefault(peer.Worker) && _presence.IsConfirmed(peer.Worker))
-            .Select(peer => peer.Worker)
-            .ToHashSet();
-        return [.. _placement.Where(peer => !here.Contains(peer.Key))];
-    }
-
-    // Subscribing makes the broker send the retained messages again. The channel's own subscriptions remain afterwards.
-    private async Task AskAsync(IEnumerable<string> wanted, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await _session.Control.Reads.ReadAsync(wanted.TakeWhile(_ => _isJoined), cancellationToken);
-        }
-        catch (ChannelException)
-        {
-            // The link logs missing rights, and the next recheck asks again.
-        }
-    }
 }

@@ -37,6 +37,18 @@ internal sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerF
     public async Task<IBulletin> BulletinOfAsync(AgentId agent, CancellationToken cancellationToken) =>
         (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Bulletin;
 
+    /// <summary>Tries a subscription on a short connection, because some brokers close a connection after a refusal.</summary>
+    /// <exception cref="ChannelException">The broker refuses it.</exception>
+    public async Task RequireReadableAsync(AgentId agent, BulletinTopic topic, CancellationToken cancellationToken)
+    {
+        var session = (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session;
+        var filter = session.Topics.Notice(topic);
+        if (await session.Short.IsRefusedAsync(filter, cancellationToken).ConfigureAwait(false))
+        {
+            throw new ChannelException($"the rights of {agent} do not cover {filter}");
+        }
+    }
+
     /// <summary>The sensors' messages that an agent receives.</summary>
     public async Task<ITopicFeed> FeedOfAsync(AgentId agent, CancellationToken cancellationToken) =>
         (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Feed;

@@ -161,6 +161,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
     public Task StartAsync(CancellationToken cancellationToken) => _keeper.StartAsync(cancellationToken);
 
+    /// <summary>Completes when there is a connection that may be used.</summary>
+    public async Task UntilConnectedAsync(CancellationToken cancellationToken) => await _current.WaitAsync(cancellationToken);
+
     /// <summary>Subscribes with every connection. Call it before the start. <see cref="RefusalOf"/> has the broker's refusals.</summary>
     public void Hold(IReadOnlyCollection<string> filters) => _subscriptions.Hold(filters);
 

@@ -46,6 +46,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     private readonly NoticeSigner _signer;
     private PeerNode? _direct;
     private ulong _messageCount;
+    private long _noteCount;
     private int _isDisposed;
 
     private MqttSession(MqttOptions options, AgentId agent, TimeProvider time, ILoggerFactory loggers)
@@ -184,6 +185,12 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     internal TopicScheme Topics { get; }
 
+    /// <inheritdoc cref="MessageRouter.IsBridged"/>
+    internal bool IsBridged => _router.IsBridged;
+
+    /// <summary>The heartbeat of the present connection.</summary>
+    internal AliveNote Sign => new(SessionId, Control.ConnectionNumber, AliveNote.Online) { Run = _options.Run };
+
     internal MqttLink Control { get; }
 
     internal MqttLink Bulk { get; }
@@ -309,8 +316,14 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Returns the next message id. All channels use one counter, because they share their worker's incarnation.</summary>
     internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
+    /// <summary>Returns the number of the next presence note. All channels use one counter, because a worker may open its end again.</summary>
+    internal long NextNoteNumber() => Interlocked.Increment(ref _noteCount);
+
+    /// <summary>Starts work that may outlast its channel. It ends with the session at the latest.</summary>
+    internal Task Finish(Func<CancellationToken, Task> work) => _tasks.Start(work);
+
     /// <summary>
-    /// Returns the newest incarnation in a worker's retained presence notes, read for all its channels at once. Returns 0 if there is none,
+    /// Returns the newest incarnation in a worker's retained records, read for all its channels at once. Returns 0 if there is none,
     /// or on timeout.
     /// </summary>
     internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
@@ -333,6 +346,15 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
             channel.Take(topic, packet);
         }
     }
+
+    /// <summary>Handles a packet from one of this agent's own workers.</summary>
+    internal void TakePacket(DataTopic topic, ReadOnlySequence<byte> message) => _router.TakePacket(topic, message);
+
+    /// <summary>Handles the presence of one of this agent's own workers.</summary>
+    internal void TakePresence(HereTopic topic, HereMessage message) => _router.TakePresence(topic, message);
+
+    /// <summary>Handles a last will that the controller has forwarded.</summary>
+    internal void TakeWill(AgentId agent, AliveNote will) => _router.TakeSign(agent, will);
 
     internal void Listen(MqttChannel channel) => _channels.Add(channel);
 
@@ -403,6 +425,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     {
         _refresh.Connected();
         _deletions.Connected();
+        Array.ForEach(_channels.All, static channel => channel.AskPeers());
         OnConnected();
     }
 

@@ -3,13 +3,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A channel's subscription to the packets for its whole role. A worker that cannot keep up leaves it for a while.</summary>
+/// <summary>A channel's subscriptions to the packets for its whole role. A worker that cannot keep up leaves them for a while.</summary>
 /// <remarks>Not thread-safe: the channel's membership lock guards it.</remarks>
-internal sealed class RoleTopic(MqttLink link, string filter, TaskGroup tasks)
+internal sealed class RoleTopic(MqttLink link, string[] filters, TaskGroup tasks)
 {
     private Task _leaving = Task.CompletedTask;
 
-    /// <summary>True while the channel does not hold the filter, although it has joined.</summary>
+    /// <summary>True while the channel does not hold the filters, although it has joined.</summary>
     public bool IsLeft { get; private set; }
 
     /// <summary>Unsubscribes. It does not wait, because the broker's answer comes behind the queued models.</summary>
@@ -18,7 +18,7 @@ internal sealed class RoleTopic(MqttLink link, string filter, TaskGroup tasks)
         if (!IsLeft)
         {
             IsLeft = true;
-            _leaving = tasks.Start(token => link.UnsubscribeAsync([filter], token));
+            _leaving = tasks.Start(token => link.UnsubscribeAsync(filters, token));
         }
     }
 
@@ -30,14 +30,17 @@ internal sealed class RoleTopic(MqttLink link, string filter, TaskGroup tasks)
         {
             await _leaving.WaitAsync(cancellationToken);
             IsLeft = false;
-            await link.SubscribeOrRetryAsync([filter], cancellationToken);
+            await link.SubscribeOrRetryAsync(filters, cancellationToken);
         }
     }
 
-    /// <summary>Returns those of the channel's filters that it holds, and starts anew. The channel releases them.</summary>
-    public string[] End(string[] filters)
+    /// <summary>The filters that a worker holds from its start.</summary>
+    public string[] Filters => filters;
+
+    /// <summary>Returns the filters that it holds, and starts anew. The channel releases them.</summary>
+    public string[] End()
     {
-        string[] held = [.. filters.Where(one => one != filter || !IsLeft)];
+        var held = IsLeft ? [] : filters;
         IsLeft = false;
         return held;
     }

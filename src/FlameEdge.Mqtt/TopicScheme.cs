@@ -7,8 +7,10 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>Builds and reads all topics of FlameEdge.</summary>
 /// <remarks><code>
-/// {prefix}/data/{job}/{channel}/{group}/{agent}/{worker}/{to}     channel traffic; {to} = a role or a worker
-/// {prefix}/here/{job}/{channel}/{group}/{agent}/{worker}          presence on a channel, retained
+/// {prefix}/data/{job}/{channel}/{group}/{from}/{to}/{worker}      packets between two agents, for a worker or a role
+/// {prefix}/data/{job}/{channel}/{group}/{from}/_all/{role}        a round's model, once for all trainers
+/// {prefix}/here/{job}/{channel}/{group}/{from}/{to}               a worker's presence, for one agent
+/// {prefix}/here/{job}/{channel}/{group}/{agent}/{worker}          a worker's record for its next run, retained
 /// {prefix}/job/{job}/{agent}/spec | state | round | event | desired
 /// {prefix}/fleet/{agent}/alive | birth | state | metrics | event | task | config
 /// {prefix}/live/{agent}/{dataset}/{device}/state | alarm | question | answer | command | refusal | history
@@ -20,6 +22,12 @@ namespace FlameEdge.Mqtt;
 /// Names come from a plan that was checked; what arrives from the network is only compared and looked up.</remarks>
 internal sealed class TopicScheme
 {
+    /// <summary>Stands in place of the receiving agent for a round's model. No agent's name has an underscore.</summary>
+    public static readonly AgentId AllAgents = new("_all");
+
+    /// <summary>A site's broker retains a life sign under this name if a bridge connects it to the fleet's broker.</summary>
+    public static readonly AgentId Bridge = new("_bridge");
+
     private const string Any = "+";
     private const string HomeAssistant = "homeassistant";
     private readonly string _prefix;
@@ -41,18 +49,28 @@ internal sealed class TopicScheme
         _prefix = prefix;
     }
 
-    /// <summary>The topic on which a worker sends to one worker, or to all workers of the other role.</summary>
-    public string Data(ChannelEndpoint from, WorkerId? to) =>
-        Data(from, from.Agent.Value, from.Self.Value, to?.Value ?? from.OtherRole.Value);
+    /// <summary>The topic of a packet.</summary>
+    public string Data(DataTopic topic) =>
+        $"{_prefix}/data/{topic.Job.Value}/{topic.Channel.Value}/{topic.Group.Value}/{topic.Agent.Value}/{topic.Receiver.Value}/{topic.To}";
 
-    /// <summary>The filters for the messages to a worker and to its role.</summary>
-    public string[] DataFilters(ChannelEndpoint self) => [Data(self, Any, Any, self.Role.Value), Data(self, Any, Any, self.Self.Value)];
+    /// <summary>The topic on which a worker sends to one worker of an agent, or to all its workers of the other role.</summary>
+    public string Data(ChannelEndpoint from, AgentId agent, WorkerId? to) => Data(DataTopic.Of(from, agent, to));
 
-    /// <summary>The topic of a worker's presence.</summary>
-    public string Here(ChannelEndpoint at, AgentId agent, WorkerId worker) => Here(at, agent.Value, worker.Value);
+    /// <summary>The filter for the packets to one worker.</summary>
+    public string WorkerFilter(ChannelEndpoint self) => DataFilter(self, self.Agent, self.Self.Value);
 
-    /// <summary>The filter for the presence of all workers in a group.</summary>
-    public string AnyHere(ChannelEndpoint at) => Here(at, Any, Any);
+    /// <summary>The filters for the packets to a worker's role: those for its agent, and the shared ones.</summary>
+    public string[] RoleFilters(ChannelEndpoint self) =>
+        [DataFilter(self, self.Agent, self.Role.Value), DataFilter(self, AllAgents, self.Role.Value)];
+
+    /// <summary>The topic on which a worker sends its presence to an agent.</summary>
+    public string Here(ChannelEndpoint from, AgentId to) => Here(from, from.Agent.Value, to.Value);
+
+    /// <summary>The filter for the presence that a group's workers send to this end's agent.</summary>
+    public string HereFilter(ChannelEndpoint self) => Here(self, Any, self.Agent.Value);
+
+    /// <summary>The topic of a worker's retained record. A worker's name has an underscore, so no agent's filter matches it.</summary>
+    public string Record(ChannelEndpoint self) => Here(self, self.Agent.Value, self.Self.Value);
 
     /// <summary>The topic of an agent's heartbeat and last will.</summary>
     public string Alive(AgentId agent) => $"{_prefix}/fleet/{agent.Value}/alive";
@@ -90,20 +108,20 @@ internal sealed class TopicScheme
     private ReceivedTopic? ReadLevels(string topic) =>
         topic.Split('/') switch
         {
-            [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == _prefix => new DataTopic(
+            [var first, "data", var job, var channel, var group, var agent, var receiver, var to] when first == _prefix => new DataTopic(
                 new JobId(job),
                 new ChannelName(channel),
                 new GroupName(group),
                 new AgentId(agent),
-                new WorkerId(worker),
+                new AgentId(receiver),
                 to
             ),
-            [var first, "here", var job, var channel, var group, var agent, var worker] when first == _prefix => new HereTopic(
+            [var first, "here", var job, var channel, var group, var agent, var last] when first == _prefix => new HereTopic(
                 new JobId(job),
                 new ChannelName(channel),
                 new GroupName(group),
                 new AgentId(agent),
-                new WorkerId(worker)
+                last
             ),
             [var first, "fleet", var agent, "alive"] when first == _prefix => new AliveTopic(new AgentId(agent)),
             [var first, "fleet", var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(
@@ -210,22 +228,32 @@ internal sealed class TopicScheme
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such message"),
         };
 
-    private string Data(ChannelEndpoint at, string agent, string worker, string to) =>
-        $"{_prefix}/data/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}/{to}";
+    private string DataFilter(ChannelEndpoint at, AgentId receiver, string to) =>
+        Data(new(at.Job, at.Channel, at.Group, new(Any), receiver, to));
 
-    private string Here(ChannelEndpoint at, string agent, string worker) =>
-        $"{_prefix}/here/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}";
+    private string Here(ChannelEndpoint at, string agent, string last) =>
+        $"{_prefix}/here/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{last}";
 }
 
 /// <summary>The parsed topic of a received message.</summary>
 internal abstract record ReceivedTopic;
 
 /// <summary>A message between workers.</summary>
-internal sealed record DataTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker, string To)
-    : ReceivedTopic;
+/// <param name="Agent">The sending agent.</param>
+/// <param name="Receiver">The receiving agent, or <see cref="TopicScheme.AllAgents"/>.</param>
+/// <param name="To">The receiving worker, or its role.</param>
+internal sealed record DataTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, AgentId Receiver, string To)
+    : ReceivedTopic
+{
+    /// <summary>The topic for one worker of an agent, or with null for all its workers of the other role.</summary>
+    public static DataTopic Of(ChannelEndpoint from, AgentId agent, WorkerId? to) =>
+        new(from.Job, from.Channel, from.Group, from.Agent, agent, to?.Value ?? from.OtherRole.Value);
+}
 
-/// <summary>The presence of a worker on a channel.</summary>
-internal sealed record HereTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker) : ReceivedTopic;
+/// <summary>The presence of a worker on a channel, or its record.</summary>
+/// <param name="Agent">The worker's agent.</param>
+/// <param name="Last">The agent that receives the presence, or the worker of the record.</param>
+internal sealed record HereTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, string Last) : ReceivedTopic;
 
 /// <summary>An agent's heartbeat.</summary>
 internal sealed record AliveTopic(AgentId Agent) : ReceivedTopic;

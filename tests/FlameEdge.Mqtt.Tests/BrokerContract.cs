@@ -164,11 +164,12 @@ public abstract class BrokerContract : ChannelContract
         var (aggregator, trainers) = await SitAsync(fleet, 1);
         var hostile = await World.SessionAsync("hostile");
         var topics = new TopicScheme("flameedge");
-        var stranger = topics.Data(fleet.TrainerEnd(0) with { Agent = new AgentId("hostile") }, Fleet.Aggregator);
-        var asTrainer = topics.Data(fleet.TrainerEnd(0), Fleet.Aggregator);
+        var stranger = topics.Data(fleet.TrainerEnd(0) with { Agent = new AgentId("hostile") }, fleet.AggregatorAgent, Fleet.Aggregator);
+        var asTrainer = topics.Data(fleet.TrainerEnd(0), fleet.AggregatorAgent, Fleet.Aggregator);
+        byte[] named = [.. Envelope.Of(Fleet.Trainer(0)), .. Bytes(200, 1)];
 
-        await hostile.Control.PublishAsync(stranger, Bytes(200, 1), retain: false, Never);
-        await hostile.Control.PublishAsync(asTrainer, Bytes(200, 2), retain: false, Never);
+        await hostile.Control.PublishAsync(stranger, named, retain: false, Never);
+        await hostile.Control.PublishAsync(asTrainer, named, retain: false, Never);
         await hostile.Control.PublishAsync(asTrainer, Array.Empty<byte>(), retain: false, Never);
         await trainers[0].Channel.SendAsync(Fleet.Aggregator, Update([7]), Never).WaitAsync(Seat.Bound);
         await aggregator.ReceivesAsync(1);

@@ -19,7 +19,9 @@ public sealed class IndexedRoutesTests
     [InlineData("data/")]
     public async Task A_client_gets_each_matching_message_once_and_in_order(string? indexed)
     {
-        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { IndexedTopics = indexed });
+        await using var broker = await EmbeddedBroker.StartAsync(
+            new EmbeddedBrokerOptions { IndexedTopics = indexed is null ? null : [indexed] }
+        );
         using var worker = await Reader.ConnectAsync(broker, "worker", isClean: true, "data/+/t_1", "data/+/t", "data/a/t_1");
         using var watcher = await Reader.ConnectAsync(broker, "watcher", isClean: true, "data/b/#", "data/c/+", "other");
         await worker.Client.UnsubscribeAsync("data/a/t_1", Token);
@@ -38,7 +40,9 @@ public sealed class IndexedRoutesTests
     [InlineData("data/", false, 1)]
     public async Task Subscriptions_outlast_a_connection_unless_the_next_one_is_clean(string? indexed, bool isClean, int messages)
     {
-        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { IndexedTopics = indexed });
+        await using var broker = await EmbeddedBroker.StartAsync(
+            new EmbeddedBrokerOptions { IndexedTopics = indexed is null ? null : [indexed] }
+        );
         using var former = await Reader.ConnectAsync(broker, "worker", isClean: false, "data/+/t");
         using var next = await Reader.ConnectAsync(broker, "worker", isClean);
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using FlameEdge.Channels;
+using FlameEdge.Mqtt.Presence;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
@@ -10,11 +11,14 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What the aggregator of a large group subscribes to. With a test clock it makes no recheck by itself.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class PresenceFilterTests : IAsyncLifetime
 {
     private const string AnySign = "flameedge/fleet/+/alive";
     private const string Notes = "flameedge/here/contract/param-channel/default";
+    private const string Record = $"{Notes}/hub/aggregator_0";
     private static readonly AgentId s_hub = new("hub");
+    private static readonly TimeSpan s_timeout = TimeSpan.FromHours(2);
     private readonly ConcurrentQueue<string> _subscribed = new();
     private readonly TemporaryFolder _folder = new();
     private MqttServer _server = null!;
@@ -53,22 +57,22 @@ public sealed class PresenceFilterTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("{}", 16, 16, 16)]
-    [InlineData("{}", 17, 0, 17)]
-    [InlineData("{}", 150, 0, 150)]
-    [InlineData("{}", 151, 0, 0)]
-    [InlineData("""{"fewSubscriptions":true}""", 2, 0, 0)]
-    [InlineData("""{"exactRetained":true}""", 151, 151, 151)]
-    public async Task Peers_are_named_as_far_as_the_broker_allows(string profile, int peers, int namedNotes, int namedSigns)
+    [InlineData("{}", 16, 16)]
+    [InlineData("{}", 17, 17)]
+    [InlineData("{}", 150, 150)]
+    [InlineData("{}", 151, 0)]
+    [InlineData("""{"fewSubscriptions":true}""", 2, 0)]
+    [InlineData("""{"exactRetained":true}""", 151, 0)]
+    public async Task Peers_are_named_as_far_as_the_broker_allows(string profile, int peers, int namedSigns)
     {
         await File.WriteAllTextAsync(_folder["profile.json"], profile, TestContext.Current.CancellationToken);
         await using var hub = await ConnectAsync(s_hub, new TestClock(), _folder["profile.json"]);
 
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), new Fleet(peers).AggregatorEnd());
 
-        Assert.Equal(namedNotes, _subscribed.Count(filter => filter.StartsWith($"{Notes}/device-", StringComparison.Ordinal)));
+        Assert.Equal([$"{Notes}/+/hub"], _subscribed.Where(filter => filter.StartsWith(Notes, StringComparison.Ordinal)).Except([Record]));
         Assert.Equal(namedSigns, _subscribed.Count(filter => filter.StartsWith("flameedge/fleet/device-", StringComparison.Ordinal)));
-        Assert.Equal((namedNotes == 0, namedSigns == 0), (_subscribed.Contains($"{Notes}/+/+"), _subscribed.Contains(AnySign)));
+        Assert.Equal(namedSigns == 0, _subscribed.Contains(AnySign));
     }
 
     [Fact]
@@ -86,7 +90,7 @@ public sealed class PresenceFilterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_peer_that_gets_a_place_costs_only_its_own_note_and_life_sign()
+    public async Task A_peer_that_gets_a_place_in_a_large_group_costs_no_subscription()
     {
         var fleet = new Fleet(201);
         await using var device = await ConnectAsync(fleet.TrainerAgent(200));
@@ -98,16 +102,15 @@ public sealed class PresenceFilterTests : IAsyncLifetime
         await ((IPlacedChannel)aggregator.Channel).PlaceAsync(fleet.AggregatorEnd().Placement, TestContext.Current.CancellationToken);
 
         await aggregator.MeetsAsync(Fleet.Trainer(200));
-        var ofHub = _subscribed.Where(filter => !filter.Contains("/hub/", StringComparison.Ordinal));
-        Assert.Equal([$"{Notes}/device-200/trainer_200", "flameedge/fleet/device-200/alive"], ofHub);
+        Assert.Empty(_subscribed);
     }
 
     [Fact]
-    public async Task A_recheck_finds_one_lost_note_of_a_large_group_by_its_name()
+    public async Task A_question_finds_one_lost_note_of_a_large_group()
     {
         const int peers = 17;
         var fleet = new Fleet(peers, trainerAgent: _ => "device");
-        var lost = _lostOnce = $"{Notes}/device/trainer_5";
+        var clock = new TestClock();
         await using var device = await ConnectAsync(new("device"));
         await using var trainers = new MqttChannelBackend(device);
         foreach (var index in Enumerable.Range(0, peers))
@@ -116,18 +119,25 @@ public sealed class PresenceFilterTests : IAsyncLifetime
             await trainer.JoinAsync(new PeerCard(0), TestContext.Current.CancellationToken);
         }
 
-        await using var hub = await ConnectAsync(s_hub);
+        _lostOnce = $"{Notes}/device/hub";
+        await using var hub = await ConnectAsync(s_hub, clock);
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
+        await Eventually.HoldsAsync(() => aggregator.Channel.Peers.Count == peers - 1);
 
-        await aggregator.MeetsAsync(Fleet.Trainer(5));
+        await clock.SkipPausesAsync(TimeSpan.FromSeconds(70), () => aggregator.Channel.Peers.Count == peers);
+
         Assert.Null(_lostOnce);
-        var filters = new PresenceFilters(hub, fleet.AggregatorEnd());
-        Assert.Equal([lost, "flameedge/fleet/device/alive"], filters.Of([new(Fleet.Trainer(5), new("device"))], filters.Choose()));
     }
 
     private Task<MqttSession> ConnectAsync(AgentId agent, TimeProvider? time = null, string? profile = null) =>
         MqttSession.ConnectAsync(
-            new() { Broker = _address, BrokerProfile = profile },
+            new()
+            {
+                Broker = _address,
+                BrokerProfile = profile,
+                ConnectTimeout = s_timeout,
+                KeepAlive = s_timeout,
+            },
             agent,
             time,
             cancellationToken: TestContext.Current.CancellationToken

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>Workers meet at a single broker that lacks their retained messages, and send nothing more at one that has them.</summary>
+/// <summary>Workers meet at a single broker that lacks retained messages or loses their notes, and then send nothing more.</summary>
 [Trait("group", "broker")]
 [Collection(VirtualClock.Alone)]
 public sealed class PresenceQuestionTests : IAsyncLifetime
@@ -16,7 +16,7 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
     private readonly TestClock _clock = new();
     private readonly Fleet _fleet = new(1);
 
-    private int Questions => _broker.Published.Count(IsData);
+    private int Notes => _broker.Published.Count(IsNote);
 
     public async ValueTask InitializeAsync() => await _broker.StartAsync();
 
@@ -25,10 +25,10 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
-    public async Task Workers_meet_without_retained_messages(int lostQuestions)
+    public async Task Workers_meet_without_retained_messages(int lostNotes)
     {
         _broker.SendsRetained = false;
-        _broker.Loses = topic => IsData(topic) && Questions < lostQuestions;
+        _broker.Loses = topic => IsNote(topic) && Notes < lostNotes;
         await using var hub = await ConnectAsync(_fleet.AggregatorAgent);
         await using var device = await ConnectAsync(_fleet.TrainerAgent(0));
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), _fleet.AggregatorEnd());
@@ -36,7 +36,7 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
 
         await _clock.SkipPausesAsync(s_longestPause, () => trainer.Channel.Peers.Count + aggregator.Channel.Peers.Count == 2);
 
-        Assert.InRange(_clock.Elapsed.TotalSeconds, 5, lostQuestions == 0 ? 10 : 60);
+        Assert.InRange(_clock.Elapsed.TotalSeconds, lostNotes == 0 ? 0 : 5, lostNotes == 0 ? 10 : 60);
     }
 
     [Fact]
@@ -49,12 +49,13 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), _fleet.TrainerEnd(0));
         await PassUntilAsync(minutes: 2);
 
+        var before = Notes;
         _broker.SendsRetained = false;
         line.End(withReset: true);
         await PassUntilAsync(minutes: 4);
 
         Assert.Single(trainer.Events);
-        Assert.Equal(1, Questions);
+        Assert.Equal(before + 2, Notes);
     }
 
     [Fact]
@@ -67,8 +68,8 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
 
         await PassUntilAsync(minutes: 5);
 
-        // Two heartbeats and two notes.
-        Assert.Equal(4, _broker.Published.Count);
+        // Two heartbeats, two records, two questions, and the answer to the second.
+        Assert.Equal(7, _broker.Published.Count);
     }
 
     [Fact]
@@ -79,11 +80,13 @@ public sealed class PresenceQuestionTests : IAsyncLifetime
 
         await PassUntilAsync(minutes: 30);
 
-        // The pauses of 5, 10 … 640 s take 21 minutes, and the next one takes as long.
-        Assert.Equal(8, Questions);
+        // One question at the start. The pauses of 5, 10 … 640 s take 21 minutes, and the next one takes as long.
+        Assert.Equal(1 + 8, Notes);
     }
 
-    private static bool IsData(string topic) => topic.StartsWith("flameedge/data/", StringComparison.Ordinal);
+    // A worker's record ends with its name, which has an underscore.
+    private static bool IsNote(string topic) =>
+        topic.StartsWith("flameedge/here/", StringComparison.Ordinal) && !topic.Contains('_', StringComparison.Ordinal);
 
     private Task PassUntilAsync(int minutes) => _clock.SkipPausesAsync(s_longestPause, () => _clock.Elapsed.TotalMinutes >= minutes);
 

@@ -1,39 +1,42 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Topics are written and read in one place, and the two agree.</summary>
 public sealed class TopicSchemeTests
 {
+    private static readonly AgentId s_hub = new("hub");
     private readonly TopicScheme _topics = new("flameedge");
     private readonly ChannelEndpoint _trainer = new Fleet(1, "digits").TrainerEnd(0);
 
     [Fact]
-    public void Data_names_who_speaks_at_a_fixed_level()
+    public void Data_and_presence_name_both_agents_at_fixed_levels()
     {
-        Assert.Equal(
-            "flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator_0",
-            _topics.Data(_trainer, Fleet.Aggregator)
-        );
-        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator", _topics.Data(_trainer, null));
-        Assert.Equal(
-            ["flameedge/data/digits/param-channel/default/+/+/trainer", "flameedge/data/digits/param-channel/default/+/+/trainer_0"],
-            _topics.DataFilters(_trainer)
-        );
+        const string Data = "flameedge/data/digits/param-channel/default";
+        const string Here = "flameedge/here/digits/param-channel/default";
+
+        Assert.Equal($"{Data}/device-0/hub/aggregator_0", _topics.Data(_trainer, s_hub, Fleet.Aggregator));
+        Assert.Equal($"{Data}/device-0/hub/aggregator", _topics.Data(_trainer, s_hub, null));
+        Assert.Equal($"{Data}/+/device-0/trainer_0", _topics.WorkerFilter(_trainer));
+        Assert.Equal([$"{Data}/+/device-0/trainer", $"{Data}/+/_all/trainer"], _topics.RoleFilters(_trainer));
+        Assert.Equal($"{Here}/device-0/hub", _topics.Here(_trainer, s_hub));
+        Assert.Equal($"{Here}/+/device-0", _topics.HereFilter(_trainer));
+        Assert.Equal($"{Here}/device-0/trainer_0", _topics.Record(_trainer));
     }
 
     [Fact]
     public void What_is_written_is_read_back()
     {
         Assert.Equal(
-            new DataTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self, "aggregator"),
-            _topics.Read(_topics.Data(_trainer, null))
+            new DataTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, s_hub, "aggregator"),
+            _topics.Read(_topics.Data(_trainer, s_hub, null))
         );
         Assert.Equal(
-            new HereTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self),
-            _topics.Read(_topics.Here(_trainer, _trainer.Agent, _trainer.Self))
+            new HereTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, "hub"),
+            _topics.Read(_topics.Here(_trainer, s_hub))
         );
         Assert.Equal(new AliveTopic(_trainer.Agent), _topics.Read(_topics.Alive(_trainer.Agent)));
     }

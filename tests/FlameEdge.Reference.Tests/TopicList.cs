@@ -20,6 +20,7 @@ namespace FlameEdge.Reference.Tests;
 internal static class TopicList
 {
     private static readonly TopicScheme s_scheme = new("flameedge");
+    private static readonly AgentId s_receiver = new("{receiver}");
     private static readonly AgentId s_agent = new("{agent}");
 
     /// <summary>Topics of agents, controllers and operators.</summary>
@@ -165,26 +166,43 @@ internal static class TopicList
     public static IReadOnlyList<TopicEntry> Channels { get; } =
     [
         new(
-            s_scheme.Here(Endpoint("{channel}"), s_agent, new("{worker}")),
-            IsRetained: true,
-            "the agent of a worker",
-            "workers on the channel",
-            ("Presence", typeof(HereNote))
-        ),
-        new(
-            s_scheme.Data(Endpoint("{channel}"), to: null),
+            s_scheme.Here(Endpoint("{channel}"), s_receiver),
             IsRetained: false,
             "the agent of a worker",
-            "a worker, or all workers of a role"
-        )
+            "the agent of a peer",
+            ("Presence", typeof(HereMessage))
+        ),
+        new(s_scheme.Record(Endpoint("{channel}")), IsRetained: true, "the agent of a worker", "the worker's next run")
         {
-            Text = "binary: [protocol.md](../protocol.md)",
+            Text = "the [note](#presence-note) with which the worker has joined",
+        },
+        new(s_scheme.Alive(TopicScheme.Bridge), IsRetained: true, "a site's broker", "the agents at that site")
+        {
+            Text = "any text; it shows that the broker is behind a [bridge](../protocol.md#behind-a-bridge)",
         },
         new(
-            s_scheme.Data(Endpoint("spec"), to: null),
+            s_scheme.Data(Endpoint("{channel}"), s_receiver, new("{worker}")),
+            IsRetained: false,
+            "the agent of a worker",
+            "the agent of a peer"
+        )
+        {
+            Text = "binary: [protocol.md](../protocol.md#packets). The last level is the receiving worker, or its role",
+        },
+        new(
+            s_scheme.Data(Endpoint("{channel}"), TopicScheme.AllAgents, to: null),
+            IsRetained: false,
+            "the agent of an aggregator",
+            "agents"
+        )
+        {
+            Text = "a round's model, in the same form",
+        },
+        new(
+            s_scheme.Data(Endpoint("spec"), s_receiver, new("{worker}")),
             IsRetained: false,
             "controller, agents, operators",
-            "the others",
+            "the receiver",
             ("Job document", typeof(JobDocument))
         )
         {
@@ -204,7 +222,7 @@ internal static class TopicList
             Self = new("{worker}"),
             Agent = s_agent,
             Role = new("{role}"),
-            OtherRole = new("{to}"),
+            OtherRole = new("{role}"),
             Placement = new Dictionary<WorkerId, AgentId>(),
             Incarnation = 1,
         };

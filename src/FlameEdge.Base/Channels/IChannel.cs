@@ -257,6 +257,9 @@ public sealed record Message
     /// transferred meanwhile. If the task fails, the send fails.
     /// </summary>
     public Task? Until { get; init; }
+
+    /// <summary>True for a round's model, whose broadcast is published once. Every gateway of the fleet may read it there.</summary>
+    internal bool IsShared { get; init; }
 }
 
 /// <summary>Something that happened on a channel.</summary>

@@ -42,7 +42,10 @@ internal sealed class ModelDelivery(
         // The peers are listed before the broadcast starts, so a worker that joins in between gets the model twice rather than never.
         _covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
         _sends.Broadcast(
-            MessageOf(terms, model.Against, model.Body),
+            MessageOf(terms, model.Against, model.Body) with
+            {
+                IsShared = true,
+            },
             Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count))
         );
     }

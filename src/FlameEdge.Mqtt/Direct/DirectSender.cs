@@ -38,7 +38,7 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
         {
             if (agent.Key == session.Agent)
             {
-                session.TakeDirect(Topic(to), packet);
+                session.TakePacket(DataTopic.Of(endpoint, agent.Key, to), packet);
                 continue;
             }
 
@@ -56,8 +56,8 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
                     agent.Key,
                     note,
                     new QueuedPacket(
-                        session.Topics.Data(endpoint, to),
-                        [.. agent.Select(worker => session.Topics.Data(endpoint, worker))],
+                        session.Topics.Data(endpoint, agent.Key, to),
+                        [.. agent.Select(worker => session.Topics.Data(endpoint, agent.Key, worker))],
                         copy,
                         isBulk
                     )
@@ -71,7 +71,4 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
         copy?.Release();
         return to is null && left.Count > 1 && left.Count == addressees.Count ? s_wholeRole : left;
     }
-
-    private DataTopic Topic(WorkerId? to) =>
-        new(endpoint.Job, endpoint.Channel, endpoint.Group, endpoint.Agent, endpoint.Self, to?.Value ?? endpoint.OtherRole.Value);
 }

@@ -2,7 +2,7 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Finds a worker's newest incarnation in the presence notes that the broker still retains.</summary>
+/// <summary>Finds a worker's newest incarnation in the records that the broker still retains.</summary>
 /// <param name="topics">The topics of presence.</param>
 /// <param name="ownSign">The topic of this agent's heartbeat.</param>
 /// <param name="originals">The retained messages that this agent has published.</param>
@@ -28,7 +28,7 @@ internal sealed class FormerRuns(
     /// </summary>
     public async Task<long> NewestAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken)
     {
-        string[] notes = [.. ends.Select(end => topics.Here(end, end.Agent, end.Self))];
+        string[] notes = [.. ends.Select(end => topics.Record(end))];
         var query = new SeenPresence(notes);
         lock (_gate)
         {

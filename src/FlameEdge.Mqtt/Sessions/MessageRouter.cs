@@ -31,6 +31,11 @@ internal sealed class MessageRouter(
     MqttTopicFeed feed
 )
 {
+    private volatile bool _isBridged;
+
+    /// <summary>True if the broker is a site's, which a bridge connects to the fleet's broker.</summary>
+    public bool IsBridged => _isBridged;
+
     /// <summary>Routes one message. It runs for every message, so it must be quick.</summary>
     public void Take(MqttApplicationMessage message)
     {
@@ -38,16 +43,15 @@ internal sealed class MessageRouter(
         switch (topics.Read(message.Topic))
         {
             case DataTopic data:
-                foreach (var channel in channels.All)
-                {
-                    channel.Take(data, message.Payload);
-                }
-
+                TakePacket(data, message.Payload);
                 break;
             case HereTopic { Job.Value: CertificateTopics.Job }:
                 break;
             case HereTopic here:
                 TakeNote(here, message);
+                break;
+            case AliveTopic alive when alive.Agent == TopicScheme.Bridge:
+                TakeBridge(!message.Payload.IsEmpty);
                 break;
             case AliveTopic alive:
                 TakeSign(alive, message);
@@ -72,22 +76,53 @@ internal sealed class MessageRouter(
         }
     }
 
-    private void TakeNote(HereTopic here, MqttApplicationMessage message)
+    /// <summary>Passes a packet to the channels.</summary>
+    public void TakePacket(DataTopic topic, ReadOnlySequence<byte> message)
     {
-        var note = message.Payload.ToArray();
-        former.Take(message.Topic, note);
-        if (here.Agent == agent)
-        {
-            presence.FoundNote(message.Topic, note);
-        }
-        else
-        {
-            presence.MetOther();
-        }
-
         foreach (var channel in channels.All)
         {
-            channel.Here(here, note);
+            channel.Take(topic, message);
+        }
+    }
+
+    /// <summary>Passes a worker's presence to the channels.</summary>
+    public void TakePresence(HereTopic topic, HereMessage message)
+    {
+        if (runs.Concerns(topic.Agent, message.Alive))
+        {
+            Array.ForEach(channels.All, channel => channel.Here(topic, message));
+        }
+    }
+
+    /// <summary>Passes an agent's heartbeat to the channels.</summary>
+    public void TakeSign(AgentId of, AliveNote sign)
+    {
+        if (runs.Concerns(of, sign))
+        {
+            Array.ForEach(channels.All, channel => channel.Alive(of, sign));
+        }
+    }
+
+    private void TakeNote(HereTopic here, MqttApplicationMessage message)
+    {
+        var json = message.Payload.ToArray();
+        if (here.Agent == agent)
+        {
+            former.Take(message.Topic, json);
+            presence.FoundNote(message.Topic, json);
+        }
+        else if (here.Last == agent.Value && PresenceJson.ReadMessage(json) is { } read)
+        {
+            TakePresence(here, read);
+        }
+    }
+
+    private void TakeBridge(bool isBridged)
+    {
+        if (_isBridged != isBridged)
+        {
+            _isBridged = isBridged;
+            Array.ForEach(channels.All, static channel => channel.Renew());
         }
     }
 
@@ -101,12 +136,9 @@ internal sealed class MessageRouter(
         }
 
         board.Deliver(new Bulletin(BulletinTopic.OfFleet(alive.Agent, BulletinKind.Alive), note));
-        if (sign is not null && runs.Concerns(alive.Agent, sign))
+        if (sign is not null)
         {
-            foreach (var channel in channels.All)
-            {
-                channel.Alive(alive.Agent, sign);
-            }
+            TakeSign(alive.Agent, sign);
         }
     }
 }

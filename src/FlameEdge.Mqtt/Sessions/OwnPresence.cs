@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>
-/// Maintains this agent's retained heartbeat and its workers' presence notes. It restores them if they are overwritten, except by a newer
+/// Maintains this agent's retained heartbeat and its workers' records. It restores them if they are overwritten, except by a newer
 /// run.
 /// </summary>
 /// <param name="topic">The topic of the heartbeat.</param>
@@ -71,7 +71,7 @@ internal sealed partial class OwnPresence(
         return sign?.Session == session;
     }
 
-    /// <summary>Handles a presence note on the topic of one of this agent's workers.</summary>
+    /// <summary>Handles the record of one of this agent's workers.</summary>
     public void FoundNote(string where, byte[] found)
     {
         if (
@@ -87,16 +87,6 @@ internal sealed partial class OwnPresence(
         }
 
         poster.Correct(where, found);
-    }
-
-    /// <summary>Called when a presence note of another agent's worker arrives.</summary>
-    public void MetOther()
-    {
-        if (runs.IsCovered)
-        {
-            // The new worker has seen another run's heartbeat on this agent's topic.
-            poster.Repeat(topic);
-        }
     }
 
     /// <summary>Publishes that this agent has left. After a short visit, it also deletes the retained heartbeat.</summary>

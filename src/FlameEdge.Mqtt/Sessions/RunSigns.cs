@@ -16,21 +16,6 @@ internal sealed class RunSigns(string? run)
     private readonly Lock _gate = new();
     private readonly HashSet<AgentId> _peers = [];
     private readonly HashSet<AliveNote> _answered = [];
-    private bool _isCovered;
-
-    /// <summary>
-    /// True while another run's heartbeat has replaced that of this run. The heartbeat must then be repeated for each new worker.
-    /// </summary>
-    public bool IsCovered
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _isCovered;
-            }
-        }
-    }
 
     /// <summary>True if a heartbeat applies to an agent of this run.</summary>
     public bool Concerns(AgentId agent, AliveNote sign)
@@ -56,8 +41,7 @@ internal sealed class RunSigns(string? run)
     {
         lock (_gate)
         {
-            _isCovered = run is not null && found.Run != run;
-            if (!_isCovered)
+            if (run is null || found.Run == run)
             {
                 return true;
             }

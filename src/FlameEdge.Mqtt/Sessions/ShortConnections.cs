@@ -92,6 +92,20 @@ internal sealed class ShortConnections(
         }
     }
 
+    /// <summary>True if the broker accepts the connection, but not a subscription to the filter.</summary>
+    public async Task<bool> IsRefusedAsync(string filter, CancellationToken cancellationToken)
+    {
+        var isRefused = false;
+        await UseAsync(() => connects.Passing($"{controlId}_look", version()), static _ => { }, TryAsync, s_longest, cancellationToken);
+        return isRefused;
+
+        async Task TryAsync(MqttConnection connection, CancellationToken token)
+        {
+            isRefused = true; // It stays if the broker closes the connection.
+            isRefused = (await connection.TrySubscribeAsync([filter], token)).Any(static refusal => !refusal.IsTemporary);
+        }
+    }
+
     /// <inheritdoc cref="ICommandSender.SendAsync"/>
     public Task SendAsync(string topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) =>
         UseAsync(

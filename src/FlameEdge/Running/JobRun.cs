@@ -211,9 +211,11 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => _workers.Contains(top.Id)))
             {
                 // Retries silently. The workers need the same connection, and they end the run with its error if it fails.
+                var agent = plan.Find(_workers[0])!.RunsOn;
                 var bulletin = await Retry
                     .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, s_connectPause, request.Time)
-                    .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(_workers[0])!.RunsOn, token), cancellationToken);
+                    .ExecuteAsync(async token => await fleet.BulletinOfAsync(agent, token), cancellationToken);
+                await fleet.RequireReadableAsync(agent, BulletinTopic.AnyOfJob(plan.Job.Name, BulletinKind.State), cancellationToken);
                 var end = await EndedRunCheck.WaitAsync(bulletin, plan, folder.State, cancellationToken);
                 await Task.Delay(s_shutdownGrace, request.Time, cancellationToken);
                 return end;
@@ -286,7 +288,11 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private async Task<EmbeddedBroker> StartBrokerAsync()
     {
         var isLarge = plan.Workers.Count > FewWorkers;
-        var options = new EmbeddedBrokerOptions { Port = request.Port, IndexedTopics = isLarge ? $"{request.Mqtt.Prefix}/data/" : null };
+        var options = new EmbeddedBrokerOptions
+        {
+            Port = request.Port,
+            IndexedTopics = isLarge ? [$"{request.Mqtt.Prefix}/data/", $"{request.Mqtt.Prefix}/here/"] : null,
+        };
         var broker = await EmbeddedBroker.StartAsync(options, loggers.CreateLogger<EmbeddedBroker>());
         output.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
         if (isLarge && _workers.Count == plan.Workers.Count && request.Telemetry is null)

@@ -89,7 +89,13 @@ internal static class NoticeParsers
             "presence",
             "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
             () => [Parts.Of("{'session':'s','connection':1,'state':'online','incarnation':1,'samples':9,'to':'a','run':'r','peer':{}}")],
-            input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input))
+            input =>
+                _ = (
+                    PresenceJson.ReadAlive(input),
+                    PresenceJson.ReadHere(input),
+                    PresenceJson.ReadMessage(input),
+                    PresenceJson.ReadGiven(input)
+                )
         );
         yield return new(
             "head of a model or an update",

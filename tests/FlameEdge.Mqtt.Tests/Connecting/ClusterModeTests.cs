@@ -106,13 +106,12 @@ public sealed class ClusterModeTests : IAsyncLifetime
         await using var hub = await MqttSession.ConnectAsync(Options(), end.Agent, _clock, _log, Token);
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), end);
         await using var device = await MqttSession.ConnectAsync(Direct(), fleet.TrainerEnd(0).Agent, cancellationToken: Token);
-        await (losesNote ? LoseAsync(hub.Topics.Here(end, end.Agent, end.Self)) : Task.CompletedTask);
+        await (losesNote ? LoseAsync(hub.Topics.Record(end)) : Task.CompletedTask);
         await (losesHeartbeat ? LoseAsync(hub.Topics.Alive(end.Agent)) : Task.CompletedTask);
 
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
         await aggregator.MeetsAsync(fleet.TrainerEnd(0).Self);
-        Assert.Empty(trainer.Channel.Peers);
-        await _clock.SkipPausesAsync(RetainedRefresh.After, () => trainer.Channel.Peers.Count > 0);
+        await trainer.MeetsAsync(end.Self);
 
         Assert.Equal(end.Self, Assert.Single(trainer.Channel.Peers).Worker);
     }
@@ -128,8 +127,8 @@ public sealed class ClusterModeTests : IAsyncLifetime
 
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
-        Assert.Empty(trainer.Channel.Peers.Concat(aggregator.Channel.Peers));
-        await _clock.SkipPausesAsync(RetainedRefresh.After, () => trainer.Channel.Peers.Count + aggregator.Channel.Peers.Count == 2);
+        await aggregator.MeetsAsync(fleet.TrainerEnd(0).Self);
+        await trainer.MeetsAsync(fleet.AggregatorEnd().Self);
 
         Assert.Equal(fleet.AggregatorEnd().Self, Assert.Single(trainer.Channel.Peers).Worker);
     }

@@ -35,11 +35,13 @@ public sealed class BridgedLineTests
         [
             "connection site",
             $"address 127.0.0.1:{port}",
-            "notifications false",
+            "notifications_local_only true",
+            "notification_topic flameedge/fleet/_bridge/alive",
             "keepalive_interval 600",
-            "topic flameedge/data/+/+/+/at-trainer_0/# out 0",
-            "topic flameedge/data/+/+/+/at-aggregator_0/# in 0",
-            "topic flameedge/here/# both 1",
-            "topic flameedge/fleet/# both 1",
+            "topic flameedge/fleet/at-trainer_0/alive out 1",
+            "topic flameedge/here/+/+/+/at-trainer_0/+ out 1",
+            "topic flameedge/data/+/+/+/at-trainer_0/+/+ out 0",
+            "topic flameedge/here/+/+/+/+/at-trainer_0 in 1",
+            "topic flameedge/data/+/+/+/+/at-trainer_0/+ in 0",
         ];
 }

@@ -64,11 +64,11 @@ internal sealed record Crossing(DateTimeOffset At, bool IsUp, string Topic, Pack
     }
 
     public override string ToString() =>
-        $"{At:mm:ss.ff} {(IsUp ? "up" : "down")} {string.Join('>', Topic.Split('/')[^2..])} {Header.Kind} {Header.MessageKind} "
+        $"{At:mm:ss.ff} {(IsUp ? "up" : "down")} {string.Join('>', Topic.Split('/')[^3..])} {Header.Kind} {Header.MessageKind} "
         + $"{Header.MessageId} round {Header.Round} chunk {Header.ChunkIndex}/{Header.ChunkCount} {Bytes} bytes{(IsLost ? ", lost" : "")}";
 
     // A sender may have to give the same body to several receivers. A repair of a broadcast counts as the broadcast.
-    private string Route => IsUp && (Header.Flags & PacketHeader.BroadcastFlag) == 0 ? Topic : Topic[..Topic.LastIndexOf('/')];
+    private string Route => IsUp && (Header.Flags & PacketHeader.BroadcastFlag) == 0 ? Topic : string.Join('/', Topic.Split('/')[..^2]);
 
     private int BodyPart => Header.Kind == PacketKind.Whole ? Bytes - Header.HeadBytes : Bytes;
 }

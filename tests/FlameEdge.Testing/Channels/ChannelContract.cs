@@ -331,6 +331,7 @@ public abstract class ChannelContract : IAsyncLifetime
         new()
         {
             Kind = MessageKind.Model,
+            IsShared = true,
             Round = round,
             Head = "{}"u8.ToArray(),
             Body = new ReadOnlySequence<byte>(body),

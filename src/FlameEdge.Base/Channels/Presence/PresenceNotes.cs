@@ -62,34 +62,45 @@ internal sealed record HereNote(string Session, long Incarnation, long Samples)
     /// <summary>True while the worker cannot keep up. It has left its role's topic, and asks for each model that it is offered.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Fetches { get; init; }
+
+    /// <summary>True if its agent is behind a bridge. It then gets its own copy of each model, and the last wills of its peers.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Bridged { get; init; }
 }
 
 /// <summary>Reads and writes presence notes as JSON.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(AliveNote))]
 [JsonSerializable(typeof(HereNote))]
+[JsonSerializable(typeof(HereMessage))]
 [JsonSerializable(typeof(GivenUpdate))]
 internal sealed partial class PresenceJson : JsonSerializerContext
 {
-    // A valid note has a few dozen bytes, so much longer input is rejected.
-    private const int MaximumBytes = 1024;
+    // A valid note has a few hundred bytes, so much longer input is rejected.
+    private const int MaximumBytes = 2048;
 
     // The rows of a million workers must add up within 64 bits. No real worker has so many.
     private const long MaxSamples = 1L << 43;
 
     /// <summary>Parses an agent's connection status from <paramref name="json"/>. Returns null if it is invalid.</summary>
-    public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) =>
-        Read(json, Default.AliveNote) is { Session: not null, State: not null, Connection: >= 0 } note ? note : null;
+    public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) => Read(json, Default.AliveNote) is { } note && IsValid(note) ? note : null;
 
     /// <summary>Parses a worker's presence note from <paramref name="json"/>. Returns null if it is invalid.</summary>
-    public static HereNote? ReadHere(ReadOnlySpan<byte> json) =>
-        Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MaxSamples } note
-            ? note with
-            {
-                Peer = note.Peer is { IsUsable: true } peer ? peer : null,
-                Replica = note.Replica is { IsUsable: true } replica ? replica : null,
-            }
-            : null;
+    public static HereNote? ReadHere(ReadOnlySpan<byte> json) => Checked(Read(json, Default.HereNote));
+
+    /// <summary>Parses a worker's message to an agent from <paramref name="json"/>. Returns null if a part of it is invalid.</summary>
+    public static HereMessage? ReadMessage(ReadOnlySpan<byte> json)
+    {
+        if (Read(json, Default.HereMessage) is not { Worker: not null } message || !IsValid(message.Alive))
+        {
+            return null;
+        }
+
+        var note = Checked(message.Note);
+        var isWhole =
+            (note is null) == (message.Note is null) && (message.Will is not { } will || (will.Agent is not null && IsValid(will.Alive)));
+        return isWhole ? message with { Note = note } : null;
+    }
 
     /// <summary>Parses the stored record of which aggregator received an update. Returns null if it is invalid.</summary>
     public static GivenUpdate? ReadGiven(ReadOnlySpan<byte> json) =>
@@ -97,6 +108,17 @@ internal sealed partial class PresenceJson : JsonSerializerContext
 
     /// <summary>Serializes the record of which aggregator received an update.</summary>
     public static byte[] Write(GivenUpdate given) => JsonSerializer.SerializeToUtf8Bytes(given, Default.GivenUpdate);
+
+    private static bool IsValid(AliveNote? note) => note is { Session: not null, State: not null, Connection: >= 0 };
+
+    private static HereNote? Checked(HereNote? note) =>
+        note is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MaxSamples }
+            ? note with
+            {
+                Peer = note.Peer is { IsUsable: true } peer ? peer : null,
+                Replica = note.Replica is { IsUsable: true } replica ? replica : null,
+            }
+            : null;
 
     private static T? Read<T>(ReadOnlySpan<byte> json, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
         where T : class => json.Length <= MaximumBytes ? type.TryRead(json) : null;

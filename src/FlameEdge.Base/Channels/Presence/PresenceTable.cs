@@ -24,9 +24,6 @@ internal sealed class PresenceTable(
     private readonly Dictionary<WorkerId, Entry> _workers = [];
     private bool _isClosed;
 
-    /// <summary>Called when a peer's agent is online with a new connection. A quick reconnect causes no arrival.</summary>
-    internal Action? PeerReconnected { get; init; }
-
     /// <summary>
     /// Records a worker's note; null means that it was deleted. Ignored if the plan does not put this worker on this agent.
     /// </summary>
@@ -54,6 +51,30 @@ internal sealed class PresenceTable(
         }
     }
 
+    /// <summary>Records a worker's message with its agent's status, unless a later one has overtaken it.</summary>
+    public void Take(AgentId agent, WorkerId worker, HereMessage message)
+    {
+        lock (_gate)
+        {
+            var known = _workers.GetValueOrDefault(worker);
+            var isSameSession = known?.Last?.Session == message.Alive.Session;
+            var isLate = isSameSession
+                ? message.Number < known?.Last?.Number
+                : message.Note is null || message.Note.Incarnation < known?.Newest;
+            if (isLate)
+            {
+                return;
+            }
+
+            Here(agent, worker, message.Note);
+            if (_workers.GetValueOrDefault(worker) is { } entry && entry.Agent == agent)
+            {
+                entry.Last = (message.Alive.Session, message.Number);
+                Alive(agent, message.Alive);
+            }
+        }
+    }
+
     /// <summary>Records an agent's connection status.</summary>
     public void Alive(AgentId agent, AliveNote note)
     {
@@ -65,7 +86,6 @@ internal sealed class PresenceTable(
                 return;
             }
 
-            var hasReconnected = known is not null && note != known && note.State == AliveNote.Online;
             _alive[agent] = note;
             foreach (var (worker, entry) in _workers)
             {
@@ -73,10 +93,6 @@ internal sealed class PresenceTable(
                 {
                     entry.IsAliveConfirmed = true;
                     Review(worker, entry);
-                    if (hasReconnected)
-                    {
-                        PeerReconnected?.Invoke();
-                    }
                 }
             }
         }
@@ -272,6 +288,8 @@ internal sealed class PresenceTable(
         public HereNote? Note { get; set; }
 
         public long Newest { get; set; }
+
+        public (string Session, long Number)? Last { get; set; }
 
         public Peer? Present { get; set; }
 

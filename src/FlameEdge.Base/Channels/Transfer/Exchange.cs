@@ -86,12 +86,10 @@ internal sealed partial class Exchange : IAsyncDisposable
     public ChannelEndpoint Endpoint { get; }
 
     /// <summary>
-    /// Called for a packet from a planned worker, or a run of it, whose arrival has not been seen. It must return quickly.
+    /// Gets each packet from a planned worker, or a run of it, whose arrival has not been seen, with the sender and its incarnation. It must
+    /// return quickly, and copy the bytes to keep them.
     /// </summary>
-    public Action? Unseen { get; init; }
-
-    /// <summary>Like <c>Unseen</c>, but with the worker and its incarnation.</summary>
-    internal Action<WorkerId, long>? UnseenRun { get; init; }
+    public Action<WorkerId, long, ReadOnlySequence<byte>>? Unseen { get; init; }
 
     /// <inheritdoc cref="PacketPump.IsIdle"/>
     internal bool HasSentAll => _pump.IsIdle;
@@ -287,9 +285,10 @@ internal sealed partial class Exchange : IAsyncDisposable
         {
             var bytes = packet.IsSingleSegment ? packet.FirstSpan : packet.ToArray();
             var header = PacketHeader.Read(bytes, out var payload);
+            var isEarly = false;
             lock (_gate)
             {
-                if (!_isDisposed && IsTimely(from, header))
+                if (!_isDisposed && IsTimely(from, header, out isEarly))
                 {
                     Interlocked.Add(ref _received, packet.Length);
                     _meter?.Add(from, 0, packet.Length);
@@ -301,12 +300,20 @@ internal sealed partial class Exchange : IAsyncDisposable
                     }
                 }
             }
+
+            if (isEarly)
+            {
+                Unseen?.Invoke(from, header.Incarnation, packet);
+            }
         }
         catch (PayloadException exception)
         {
             _drops.CountMalformed(from, exception.Message);
         }
     }
+
+    /// <summary>Counts a message that does not name its sender.</summary>
+    public void TakeNameless(AgentId agent) => _drops.CountMalformed(new(agent.Value), "the message does not begin with its sender's name");
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -428,8 +435,9 @@ internal sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    private bool IsTimely(WorkerId from, PacketHeader header)
+    private bool IsTimely(WorkerId from, PacketHeader header, out bool isEarly)
     {
+        isEarly = false;
         if (header.ToIncarnation != 0 && header.ToIncarnation != Endpoint.Incarnation)
         {
             _drops.CountStale();
@@ -444,8 +452,7 @@ internal sealed partial class Exchange : IAsyncDisposable
         if (!_peers.TryGetValue(from, out var peer) || header.Incarnation > peer.Incarnation)
         {
             _drops.CountEarly();
-            Unseen?.Invoke();
-            UnseenRun?.Invoke(from, header.Incarnation);
+            isEarly = true;
             return false;
         }
 

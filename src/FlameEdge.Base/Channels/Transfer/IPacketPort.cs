@@ -35,4 +35,8 @@ internal interface IPacketPort
     /// is no longer needed. A lost packet is not an error.
     /// </summary>
     ValueTask SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken);
+
+    /// <summary>Sends a packet to all workers of the other role, on a way that others may read too.</summary>
+    ValueTask ShareAsync(ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken) =>
+        SendAsync(null, packet, isBulk, cancellationToken);
 }

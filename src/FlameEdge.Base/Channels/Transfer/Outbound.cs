@@ -9,4 +9,8 @@ namespace FlameEdge.Channels.Transfer;
 /// <param name="Payload">What follows the header.</param>
 /// <param name="IsBulk">True if it may wait behind other bulk packets.</param>
 /// <param name="Sent">Called under the exchange's lock after the packet was sent.</param>
-internal sealed record Outbound(WorkerId? To, PacketHeader Header, ReadOnlySequence<byte> Payload, bool IsBulk, Action? Sent = null);
+internal sealed record Outbound(WorkerId? To, PacketHeader Header, ReadOnlySequence<byte> Payload, bool IsBulk, Action? Sent = null)
+{
+    /// <summary>True if it goes to all of a role, and is a part of a message that others may read too.</summary>
+    public bool IsShared { get; init; }
+}

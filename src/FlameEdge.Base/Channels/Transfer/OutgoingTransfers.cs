@@ -222,7 +222,7 @@ internal sealed class OutgoingTransfers(
             var message = _turns[_turn];
             if (message.TryTakeChunk(out var index, out var to))
             {
-                return Packets.Chunk(message, index, to);
+                return Marked(Packets.Chunk(message, index, to), message);
             }
 
             if (message.TakeProbe() is var (asker, probe))
@@ -311,7 +311,7 @@ internal sealed class OutgoingTransfers(
         if (message is { ChunkCount: 0, IsLarge: true } && (to is null || backlogs.TrySendUnasked(to.Worker, message.Id)))
         {
             message.Sends(to);
-            post(Packets.Whole(message, to));
+            post(Marked(Packets.Whole(message, to), message));
         }
         else
         {
@@ -344,7 +344,11 @@ internal sealed class OutgoingTransfers(
         }
     }
 
-    private void Repeat(Outgoing message, Target? to) => post(message.IsLarge ? Packets.Offer(message, to) : Packets.Whole(message, to));
+    private void Repeat(Outgoing message, Target? to) =>
+        post(Marked(message.IsLarge ? Packets.Offer(message, to) : Packets.Whole(message, to), message));
+
+    private static Outbound Marked(Outbound packet, Outgoing message) =>
+        packet.To is null && message.Message.IsShared ? packet with { IsShared = true } : packet;
 
     private void Review(Outgoing message)
     {

@@ -137,7 +137,11 @@ internal sealed class PacketPump : IAsyncDisposable
             // before the broker confirms it.
             var bytes = packet.Header.ToPacket(packet.Payload);
             _count(packet, bytes.Length);
-            await _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
+            await (
+                packet.IsShared
+                    ? _port.ShareAsync(bytes, packet.IsBulk, stopping)
+                    : _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping)
+            );
         }
         catch (Exception error) when (error is not OperationCanceledException || !stopping.IsCancellationRequested)
         {
