@@ -89,7 +89,7 @@ public sealed class FiftySubscriptionsTests : IAsyncLifetime
         var names = Enumerable.Range(0, Many).Select(index => $"gw-{index}").ToList();
         var life = new CertificateNote(_clock.Start, _clock.Start.AddDays(1));
         var note = JsonSerializer.SerializeToUtf8Bytes(life, RenewalJson.Default.CertificateNote);
-        await Task.WhenAll(names.Select(name => _hub.PublishAsync($"flameedge/{CertificateTopics.PlaceOf(name)}", note, true, Token)));
+        await Task.WhenAll(names.Select(name => _hub.PublishAsync(new CertificateTopics("flameedge").NoteOf(name), note, true, Token)));
         var board = new CertificateBoard(_hub);
 
         var reading = board.ReadAsync(names, s_timeout, Token);

@@ -7,6 +7,7 @@ using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet;
 using MQTTnet.Formatter;
 
@@ -57,11 +58,9 @@ public class HybridTrafficTests
         [
             .. traffic
                 .Where(message =>
-                    message.Topic.Contains("/trainer_", StringComparison.Ordinal)
-                    && message.Topic.EndsWith("/aggregator_0", StringComparison.Ordinal)
-                    && message.Payload.AsSpan().IndexOf("FEPV"u8) >= 0
+                    message.Topic.EndsWith("/aggregator_0", StringComparison.Ordinal) && message.Payload.AsSpan().IndexOf("FEPV"u8) >= 0
                 )
-                .Select(message => (message.Topic.Split('/')[^2], message.Payload.Length)),
+                .Select(message => (Envelope.Open(new(message.Payload))!.Value.Sender.Value, message.Payload.Length)),
         ];
 
     // All that went by somebody who listens at the broker.
@@ -85,11 +84,11 @@ public class HybridTrafficTests
         );
         await reader.SubscribeAsync("#", cancellationToken: TestContext.Current.CancellationToken);
 
-        await using var session = await MqttSession.ConnectAsync(
+        await using var above = new MqttFleet(
             new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") },
-            s_edge
+            TimeProvider.System,
+            NullLoggerFactory.Instance
         );
-        await using var above = new MqttChannelBackend(session);
         await using var local = new MemoryChannelBackend(new MemoryHub());
         var channels = plan.Job.Graph.Channels.Select(channel =>
             channel.Name.Value == "ring" ? channel with { Backend = "memory" } : channel
@@ -104,7 +103,7 @@ public class HybridTrafficTests
                         Backend = "mqtt",
                         Graph = plan.Job.Graph with { Channels = [.. channels] },
                     },
-                    [.. plan.Workers.Select(worker => worker with { Agent = s_edge })]
+                    [.. plan.Workers.Select(worker => worker with { Agent = worker.Dataset is null ? new("top") : s_edge })]
                 ),
                 Roles = StandardRoles.Catalog(),
                 Engines = [new SoftmaxEngine()],

@@ -79,7 +79,7 @@ internal static class TopicList
         Of(ProblemList.Topic, "the active controller", "operators, people, dashboards", [("Problems", typeof(ProblemList))]),
         OfFleet(new("{operator}"), BulletinKind.Event, "an operator", "controllers", ("Question to controllers", typeof(FleetQuestion))),
         new(
-            new CertificateTopics("flameedge").Of("{member}", "{member}"),
+            new CertificateTopics("flameedge").NoteOf("{member}"),
             IsRetained: true,
             "an agent or a controller",
             "controller, operators",

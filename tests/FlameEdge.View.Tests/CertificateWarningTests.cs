@@ -43,7 +43,7 @@ public sealed class CertificateWarningTests
         Assert.Contains("Certificates need renewing: press-1. The first ended at 2020-01-31 00:00:00Z.", line, StringComparison.Ordinal);
 
         Task PostAsync(string name, byte[] note) =>
-            members.PublishAsync($"flameedge/here/_identity/spec/default/{name}/{name}", note, retain: true, token);
+            members.PublishAsync($"flameedge/here/_identity/spec/default/{name}/_self", note, retain: true, token);
 
         async Task<string?> NextWarningAsync()
         {

@@ -81,7 +81,7 @@ internal sealed class CertificateBoard(MqttSession session)
         {
             // Start the wait for a pause only after the broker has confirmed the subscription, because the network may be slow.
             await session.Bulk.RenewAsync(filters, token);
-            await session.Bulk.Reads.ReadAsync(names.Select(name => _topics.Of(name, name)), token);
+            await session.Bulk.Reads.ReadAsync(names.Select(name => _topics.NoteOf(name)), token);
             while (await arrived.WaitAsync(s_quiet, session.Time, token))
             {
                 // More notes may follow.
@@ -102,7 +102,7 @@ internal sealed class CertificateBoard(MqttSession session)
             return null;
         }
 
-        // A controller's answer to itself comes on this topic too.
+        // A controller's answer to itself has the same names too.
         if (RenewalJson.Read(message.Payload.Span, RenewalJson.Default.CertificateNote) is not { } note || note.From >= note.Until)
         {
             return null;

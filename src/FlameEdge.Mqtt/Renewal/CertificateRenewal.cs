@@ -11,7 +11,7 @@ namespace FlameEdge.Mqtt.Renewal;
 /// <remarks>It only stores the new certificate. <see cref="CredentialsWatch"/> then connects with it.</remarks>
 internal sealed partial class CertificateRenewal(MqttSession session, Credentials credentials, NoticeSigner signer, RenewedFiles files)
 {
-    /// <summary>How long the member waits for its own note to come back.</summary>
+    /// <summary>How long the member waits for its own message to come back.</summary>
     public static readonly TimeSpan LongestEcho = TimeSpan.FromSeconds(8);
 
     // Brokers lose retained messages, and an authority may start later. So a request is sent a dozen times or more.
@@ -27,9 +27,10 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
     private readonly HashSet<string> _logged = [];
     private string? _problem;
     private bool _mayRead;
+    private bool _hasCleared;
 
     private string RightsProblem =>
-        $"the broker does not let {_name} write {_topics.Of(_name, _name)} and read {_topics.To(_name)}; "
+        $"the broker does not let {_name} write {_topics.NoteOf(_name)} and read {_topics.To(_name)}; "
         + "write the rights again with 'flame-edge topology acl' or 'flame-edge fleet init'";
 
     /// <summary>Runs until it is cancelled. It begins again whenever the files change.</summary>
@@ -76,6 +77,12 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
             var note = new CertificateNote(life.From, life.Until);
             try
             {
+                if (!_hasCleared)
+                {
+                    await ClearOwnAnswerAsync(cancellationToken);
+                    _hasCleared = true;
+                }
+
                 if (!isDue || !await AskAsync(note, cancellationToken))
                 {
                     await PostAsync(note, cancellationToken);
@@ -104,7 +111,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
             using var pending = new PendingRenewal(files, present);
             note = note with { Request = pending.Request };
-            if (!_mayRead && !await FindRightsAsync(note, cancellationToken))
+            if (!_mayRead && !await FindRightsAsync(cancellationToken))
             {
                 Report(RightsProblem);
                 return false;
@@ -124,10 +131,9 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
     // Tests the read right on a separate connection. Without the right, mosquitto grants the subscription but delivers nothing, and other
     // brokers disconnect.
-    private async Task<bool> FindRightsAsync(CertificateNote note, CancellationToken cancellationToken)
+    private async Task<bool> FindRightsAsync(CancellationToken cancellationToken)
     {
         var echo = new Wakeup();
-        await PostAsync(note, cancellationToken);
         await session.Short.ListenAsync("cert", [_topics.To(_name)], _ => echo.Send(), EchoAsync, cancellationToken);
         if (_mayRead)
         {
@@ -138,8 +144,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
         async Task EchoAsync(CancellationToken token)
         {
-            // Publish the note again, because some brokers send no retained messages for a wildcard.
-            await PostAsync(note, token);
+            await ClearOwnAnswerAsync(token);
             _mayRead = await echo.WaitAsync(LongestEcho, _time, token);
         }
     }
@@ -184,7 +189,11 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
     private Task PostAsync(CertificateNote note, CancellationToken cancellationToken) => PostAsync(MessageOf(note), cancellationToken);
 
     private Task PostAsync(byte[] message, CancellationToken cancellationToken) =>
-        session.PublishAsync(_topics.Of(_name, _name), message, retain: true, cancellationToken);
+        session.PublishAsync(_topics.NoteOf(_name), message, retain: true, cancellationToken);
+
+    // Readers take a note under the member's own name as its present one.
+    private Task ClearOwnAnswerAsync(CancellationToken cancellationToken) =>
+        session.PublishAsync(_topics.Of(_name, _name), ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
 
     private byte[] MessageOf(CertificateNote note)
     {

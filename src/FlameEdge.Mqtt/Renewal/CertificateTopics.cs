@@ -5,13 +5,14 @@ namespace FlameEdge.Mqtt.Renewal;
 /// <summary>The topics of certificates: <c>{prefix}/here/_identity/spec/default/{sender}/{member}</c>.</summary>
 /// <remarks>
 /// These topics look like presence topics, because the rights of all releases let each member write those under its own name. No job can be
-/// called <c>_identity</c>. In the topic of a member's own note, sender and member are the same name.
+/// called <c>_identity</c>. A member's own note ends with <c>_self</c>, so that a bridge does not bring it back with the answers.
 /// </remarks>
 internal sealed class CertificateTopics(string prefix)
 {
     /// <summary>The topic level that takes the place of the job's name in a presence topic.</summary>
     public const string Job = "_identity";
 
+    private const string Self = "_self";
     private const string Levels = $"here/{Job}/spec/default/";
 
     private readonly string _start = $"{prefix}/{Levels}";
@@ -19,21 +20,24 @@ internal sealed class CertificateTopics(string prefix)
     /// <summary>The filter for all notes and answers.</summary>
     public string All => Of("+", "+");
 
-    /// <summary>The topic of a member's note without the prefix, as it is signed.</summary>
+    /// <summary>What a member signs in place of its note's topic.</summary>
     public static string PlaceOf(string member) => $"{Levels}{member}/{member}";
 
     /// <summary>The topic on which a sender writes about a member's certificate.</summary>
     public string Of(string sender, string member) => $"{_start}{sender}/{member}";
 
+    /// <summary>The topic of a member's own note.</summary>
+    public string NoteOf(string member) => Of(member, Self);
+
     /// <summary>The filter for all messages to a member.</summary>
     public string To(string member) => Of("+", member);
 
-    /// <summary>The names in a topic; null for another topic.</summary>
+    /// <summary>The names in a topic; null for another topic. For a note, both are the same.</summary>
     public (string Sender, string Member)? Read(string topic) =>
         topic.StartsWith(_start, StringComparison.Ordinal)
         && topic[_start.Length..].Split('/') is [var sender, var member]
         && SafeName.IsSafe(sender)
-        && SafeName.IsSafe(member)
-            ? (sender, member)
+        && (member == Self || SafeName.IsSafe(member))
+            ? (sender, member == Self ? sender : member)
             : null;
 }

@@ -35,6 +35,19 @@ public sealed class PresenceTableTests
         Assert.Equal(["+trainer_0#1"], _happened);
     }
 
+    [Theory]
+    [InlineData("a", 4, false)]
+    [InlineData("a", 6, true)]
+    [InlineData("former", 6, false)]
+    public void Only_a_later_leave_of_the_same_session_ends_a_presence(string session, long number, bool leaves)
+    {
+        _table.Take(s_device, s_worker, new(s_worker.Value, new("a", 1, AliveNote.Online), 5) { Note = new("a", 1, 0) });
+
+        _table.Take(s_device, s_worker, new(s_worker.Value, new(session, 1, AliveNote.Online), number));
+
+        Assert.Equal(leaves ? ["+trainer_0#1", "-trainer_0"] : ["+trainer_0#1"], _happened);
+    }
+
     [Fact]
     public void A_note_of_an_older_session_does_not_count()
     {

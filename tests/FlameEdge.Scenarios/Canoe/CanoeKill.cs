@@ -71,7 +71,8 @@ internal sealed record CanoeKill(string Victim, string Point)
                     others.All(helper =>
                         helper == CanoeProcesses.Directory
                         || listener.Heard.Any(message =>
-                            message.Topic.EndsWith($"/{helper}/{CanoeProcesses.Directory}", StringComparison.Ordinal)
+                            message.Topic.EndsWith($"/{CanoeProcesses.Directory}", StringComparison.Ordinal)
+                            && message.Text.AsSpan(1).StartsWith($"{helper}FECH", StringComparison.Ordinal)
                         )
                     ),
                 "the records of all helpers"
