@@ -118,7 +118,7 @@ public static class FlameEdgeHost
             {
                 TopologyExpandVerb.Create(jobs),
                 TopologyGraphVerb.Create(jobs),
-                TopologyAclVerb.Create(jobs),
+                TopologyAclVerb.Create(),
             },
             IdentityVerbs.Create(),
             new Command("broker", "Test brokers.") { BrokerProbeVerb.Create() },

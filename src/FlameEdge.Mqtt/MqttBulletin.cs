@@ -54,6 +54,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public void RepeatAlive() => session.RepeatSoon(session.Topics.Alive(session.Agent));
 
+    public Task WatchRightsAsync(Func<bool, Task> report, CancellationToken cancellationToken) =>
+        new Access.OldRightsWatch(session, "agent", TimeSpan.FromMinutes(10)).RunAsync(report, cancellationToken);
+
     public Bulletin Read(BulletinTopic topic, byte[] message) => signer.Read(topic, session.Topics.Place(topic), message);
 
     public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken) =>

@@ -119,9 +119,10 @@ internal static class CommandsPage
     private static void Write(Markdown page, string name, Command verb)
     {
         page.Heading(2, name);
+        var arguments = verb.Arguments.Where(static argument => !argument.Hidden).ToList();
         page.Paragraph(verb.Description!); // Every command has a description.
         page.Paragraph(
-            $"`{name}{string.Concat(verb.Arguments.Select(Place))}"
+            $"`{name}{string.Concat(arguments.Select(Place))}"
                 + $"{string.Concat(verb.Options.Where(option => option.Required).Select(option => $" {NameOf(option)}"))} [options]`"
         );
         string[] shared =
@@ -138,7 +139,7 @@ internal static class CommandsPage
         page.Table(
             ["argument or option", "meaning", "default"],
             [
-                .. verb.Arguments.Select(argument =>
+                .. arguments.Select(argument =>
                     (string[])
                         [
                             $"`{argument.Name}`",

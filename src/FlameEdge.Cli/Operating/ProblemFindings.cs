@@ -58,6 +58,7 @@ internal static class ProblemFindings
         var code = problem.Kind switch
         {
             ProblemKinds.DeadController or ProblemKinds.Lost or ProblemKinds.Isolated => ExitCode.TimedOut,
+            ProblemKinds.OldRights => ExitCode.BrokerUnreachable,
             ProblemKinds.FailedJob => ExitCode.JobFailed,
             _ => ExitCode.BadData,
         };

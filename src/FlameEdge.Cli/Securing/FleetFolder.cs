@@ -47,7 +47,6 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             Agents = Ids(agents),
             Controllers = Ids(controllers),
             Operators = Ids(operators),
-            AnyJob = true,
         };
         var rights = new FleetRights(members.RightsWith(programs), former.RightsWith(programs), AccessRules.For(programs));
         if ((rights.Wanted.Find(Broker) ?? rights.Wanted.Find("identity")) is { } taken)

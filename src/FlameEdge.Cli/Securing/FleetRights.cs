@@ -33,11 +33,13 @@ internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessL
         }
 
         var lines = text.TrimEnd('\n').Split('\n').ToList();
+        var renewed = FormerRules.Replace(lines);
         var changed = Wanted.Users.Where(user => present.Contains(user.User) && ChangeFilters(lines, user)).ToList();
         return (
             $"{string.Join('\n', lines)}\n{string.Concat(added.Select(static user => $"\n{MosquittoAccess.PartOf(user)}"))}",
             [
                 .. Change("added", added.Select(static user => user.User)),
+                .. Change("new rules for jobs, with which programs up to 0.5.0 cannot train, for", renewed),
                 .. Change("other topics for", changed.Select(static user => user.User)),
                 .. Change("taken out", removed),
             ]

@@ -7,7 +7,6 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Cli.Securing;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
@@ -18,7 +17,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>topology acl</c>: writes the minimal rights that a fleet needs for its jobs, in the broker's own format.</summary>
+/// <summary><c>topology acl</c>: writes the minimal rights that a fleet needs for all its jobs, in the broker's own format.</summary>
 internal static class TopologyAclVerb
 {
     private readonly record struct Options(
@@ -36,10 +35,10 @@ internal static class TopologyAclVerb
         Option<string?> Name
     );
 
-    public static Command Create(JobSource source)
+    public static Command Create()
     {
         var options = new Options(
-            new("JOB") { Description = "jobs whose messages the agents may read", Arity = ArgumentArity.ZeroOrMore },
+            new("JOB") { Hidden = true, Arity = ArgumentArity.ZeroOrMore },
             MemberArguments.Names("--agents", "names of the agents"),
             new("--fleet") { Description = "also all agents that have announced themselves at the broker (--broker)" },
             MemberArguments.Names("--controllers", "names of the controllers"),
@@ -50,11 +49,7 @@ internal static class TopologyAclVerb
                 "change the rights of the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
             ),
             new("--policy") { Description = "the fleet's policy file, whose controllers and operators get rights too", HelpName = "FILE" },
-            new("--any-job")
-            {
-                Description =
-                    "let the agents read the messages of every job, also of later ones; without it, write the rights again for each new job",
-            },
+            new("--any-job") { Hidden = true },
             new("--out")
             {
                 Description = "file to write; its passwords and users from outside the fleet stay. By default standard output",
@@ -92,29 +87,22 @@ internal static class TopologyAclVerb
 
         options.Members.AddTo(verb);
         var broker = new BrokerArguments(verb, isRequired: false);
-        verb.SetAction((parsed, cancellationToken) => RunAsync(source, options, broker, parsed, cancellationToken));
+        verb.SetAction((parsed, cancellationToken) => RunAsync(options, broker, parsed, cancellationToken));
         return verb;
     }
 
     private static async Task<int> RunAsync(
-        JobSource source,
         Options options,
         BrokerArguments broker,
         ParseResult parsed,
         CancellationToken cancellationToken
     )
     {
-        List<JobPlan> jobs = [];
-        foreach (var path in parsed.GetValue(options.Jobs) ?? [])
+        if (parsed.GetValue(options.Jobs) is [_, ..] jobs)
         {
-            var reading = source.Read(path, [], programs: null);
-            Reports.Write(parsed.InvocationConfiguration.Error, reading.Found);
-            if (reading.Plan is not { } plan)
-            {
-                return ExitCode.BadJob;
-            }
-
-            jobs.Add(plan);
+            await parsed.InvocationConfiguration.Error.WriteLineAsync(
+                $"the rights serve every job, so you can leave out {string.Join(" ", jobs)}"
+            );
         }
 
         // The rights file of a fleet's folder keeps its controllers and operators, unless the command names others.
@@ -139,8 +127,6 @@ internal static class TopologyAclVerb
                 Agents = [.. agents.Distinct()],
                 Controllers = Split(parsed.GetValue(options.Controllers), policy.Controllers),
                 Operators = Split(parsed.GetValue(options.Operators), policy.Operators),
-                Jobs = jobs,
-                AnyJob = parsed.GetValue(options.AnyJob),
             }
         );
         members.Warnings(list, agents).ToList().ForEach(parsed.InvocationConfiguration.Error.WriteLine);
@@ -254,6 +240,16 @@ internal static class TopologyAclVerb
         var found = (await FleetReading.ReadAsync(session, cancellationToken))
             .Where(agent => !retired.Contains(agent.Birth.Agent))
             .ToList();
+        if (
+            found.Where(static agent => agent.Birth.Protocol < Protocol.Number).Select(static agent => agent.Birth.Agent).ToList()
+            is [_, ..] old
+        )
+        {
+            throw new TopologyException(
+                $"these rights would lock out older agents: upgrade {Control.Jobs.Placement.Names(old)} first, or retire them with `flame-edge fleet forget`"
+            );
+        }
+
         return found.Count > 0
             ? found.Select(agent => new AgentId(agent.Birth.Agent))
             : throw new TopologyException(

@@ -225,8 +225,7 @@ internal sealed class ContentExchange : IAsyncDisposable
             ? $"content from {from} could not be received, because the job's spec channel has failed: {cause.Message}"
             : $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. "
                 + $"Check that {from} runs, and that '{_channel.Endpoint.Agent}' "
-                + $"has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job. "
-                + "Behind a bridge, write them with --any-job";
+                + $"has the right to read its messages under data/{_channel.Endpoint.Job}; if not, write the access rights again";
         return new(why, _failure) { Fault = ChannelFault.TimedOut };
     }
 

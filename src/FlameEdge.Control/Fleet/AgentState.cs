@@ -44,6 +44,9 @@ public sealed record AgentState
     /// <summary>When and why it last lost its connection to the broker.</summary>
     public ConnectionLoss? LastLoss { get; init; }
 
+    /// <summary>True if the broker lets it read messages for other agents, with the rights of an older release. Otherwise missing.</summary>
+    public bool? HasOldRights { get; init; }
+
     /// <summary>Its folders of jobs that the task does not list, each as <c>JOB.GENERATION</c>: the newest 16, if they fit.</summary>
     public IReadOnlyList<string>? SetAside { get; init; }
 

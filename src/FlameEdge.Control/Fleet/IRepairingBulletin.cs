@@ -23,6 +23,9 @@ internal interface IRepairingBulletin
     /// <returns>Why the requests were not sent; null if they were.</returns>
     Task<string?> AskAgentsAsync(IReadOnlyList<AgentId> agents, CancellationToken cancellationToken);
 
+    /// <summary>Reports true while this agent may read messages for other agents. It ends after it has reported false.</summary>
+    Task WatchRightsAsync(Func<bool, Task> report, CancellationToken cancellationToken);
+
     /// <summary>Calls back for each <see cref="RepeatRequest"/> to this agent, until cancelled. The callback must be quick.</summary>
     Task WatchRequestsAsync(Action asked, CancellationToken cancellationToken);
 }

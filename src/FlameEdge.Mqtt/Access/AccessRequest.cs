@@ -3,15 +3,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>The members of a fleet that need rights at a broker, and their jobs.</summary>
+/// <summary>The members of a fleet that need rights at a broker.</summary>
 internal sealed record AccessRequest
 {
     /// <summary>The first level of every topic.</summary>
     public string Prefix { get; init; } = "flameedge";
 
-    /// <summary>
-    /// All agents that may run a part of the jobs, not only those that run one now. So moving a worker needs no change at the broker.
-    /// </summary>
+    /// <summary>The agents. Their rights serve every job.</summary>
     public required IReadOnlyList<AgentId> Agents { get; init; }
 
     /// <summary>The controllers, which assign work to agents.</summary>
@@ -22,15 +20,6 @@ internal sealed record AccessRequest
 
     /// <summary>People and dashboards that watch sensors and answer questions.</summary>
     public IReadOnlyList<AgentId> People { get; init; } = [];
-
-    /// <summary>The jobs whose channels the agents may read.</summary>
-    public IReadOnlyList<JobPlan> Jobs { get; init; } = [];
-
-    /// <summary>
-    /// Lets agents read the channels of every job, including later ones. Each agent can then read what the others send, but still writes
-    /// only under its own name.
-    /// </summary>
-    public bool AnyJob { get; init; }
 
     /// <summary>The sensor topics that agents may read, with <c>%u</c> for the agent's own name.</summary>
     public IReadOnlyList<string> Telemetry { get; init; } = [];

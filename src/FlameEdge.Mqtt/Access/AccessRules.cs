@@ -1,4 +1,3 @@
-using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Topology;
@@ -43,6 +42,18 @@ internal static class AccessRules
         return new AccessList([.. users.OrderBy(user => user.User, StringComparer.Ordinal)]);
     }
 
+    /// <summary>What an agent may read of any job: packets and presence for it, the models of rounds, and its workers' own records.</summary>
+    public static string[] MessagesForAgent(string prefix, string name) =>
+        [
+            $"{prefix}/data/+/+/+/+/{name}/+",
+            $"{prefix}/data/+/+/+/+/_all/+",
+            $"{prefix}/here/+/+/+/+/{name}",
+            $"{prefix}/here/+/+/+/{name}/+",
+        ];
+
+    /// <summary>The files and checkpoints that are sent to a controller or an operator. A standby gets its copy that way too.</summary>
+    public static string FilesFor(string prefix, string name) => $"{prefix}/data/+/spec/default/+/{name}/+";
+
     private static UserAccess OfAgent(AccessRequest request, AgentId agent)
     {
         var prefix = request.Prefix;
@@ -68,7 +79,7 @@ internal static class AccessRules
                 $"{prefix}/live/{name}/#",
                 announcements,
                 "homeassistant/status",
-                .. request.AnyJob ? JobReading.OfAny(prefix) : request.Jobs.SelectMany(job => JobReading.Of(prefix, job, agent)).Distinct(),
+                .. MessagesForAgent(prefix, name),
                 .. request.Telemetry.Select(filter => SensorFilter(prefix, filter, name)),
             ]
         );
@@ -89,15 +100,7 @@ internal static class AccessRules
                 $"{prefix}/live/#",
                 .. Announcements(discovery),
             ],
-            [
-                .. Watching(prefix),
-                $"{prefix}/live/#",
-                .. Announcements(discovery),
-                $"{prefix}/data/+/spec/default/+/+/controller",
-                $"{prefix}/data/+/spec/default/+/+/controller_0",
-                // A standby copies the state of the active controller.
-                $"{prefix}/data/{StandbyTopics.Copies}/#",
-            ]
+            [.. Watching(prefix), $"{prefix}/live/#", .. Announcements(discovery), FilesFor(prefix, name)]
         );
 
     private static IEnumerable<string> Announcements(string discovery) =>
@@ -115,12 +118,7 @@ internal static class AccessRules
                 $"{prefix}/fleet/{name}/probe/#",
                 .. s_requestLevels.Select(level => $"{prefix}/live/+/+/+/{level}"),
             ],
-            [
-                .. Watching(prefix),
-                $"{prefix}/live/#",
-                $"{prefix}/data/+/spec/default/+/+/agent",
-                $"{prefix}/data/+/spec/default/+/+/{name}_0",
-            ]
+            [.. Watching(prefix), $"{prefix}/live/#", FilesFor(prefix, name)]
         );
 
     // People and dashboards may watch sensors and answer questions, but cannot control jobs.

@@ -25,6 +25,9 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     // The pause after the broker refuses renewals. Its access rules may be corrected meanwhile.
     private static readonly TimeSpan s_renewalsAgain = TimeSpan.FromMinutes(10);
 
+    // While the rights are old, an owner waits for the problem to end.
+    private static readonly TimeSpan s_rightsAgain = TimeSpan.FromSeconds(20);
+
     /// <summary>Answers requests for certificates; null if the operator does that.</summary>
     public RenewalAuthority? Authority { get; init; }
 
@@ -122,6 +125,8 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         }
 
         await using var reports = new TaskGroup(FailureLog.Of(log, "The watch for problems"));
+        var rights = new Mqtt.Access.OldRightsWatch(session, "controller", s_rightsAgain);
+        reports.Add(token => rights.RunAsync(isOld => controller.AskAsync((core, _) => core.HasOldRights = isOld, token), token));
         if (webhooks.Length > 0)
         {
             var watch = new ProblemWatch(controller, notifier, () => session.IsConnected, time);

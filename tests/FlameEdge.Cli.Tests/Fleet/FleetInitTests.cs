@@ -87,6 +87,48 @@ public sealed class FleetInitTests : IDisposable
         Assert.Equal(grown, File.ReadAllText(file));
     }
 
+    [Theory]
+    [InlineData("job/+/+/state", "here/+/+/+/+/+", "data/+/+/+/+/+/+")]
+    [InlineData("job/wear/+/state", "here/wear/param/east/+/+", "data/wear/spec/default/+/+/agent", "data/wear/param/+/+/+/+")]
+    public async Task The_rules_of_an_older_release_are_replaced_also_for_a_gateway_whose_folder_has_moved(params string[] ofAgents)
+    {
+        await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
+        Directory.Delete(_folder["fleet", "press-2"], recursive: true);
+        var file = _folder["fleet", "broker", "acl"];
+        File.AppendAllText(file, "\ntopic read plant/+/data\nuser meter\ntopic read flameedge/data/+/+/+/+/+/+\n");
+        var wanted = File.ReadAllLines(file);
+        File.WriteAllLines(
+            file,
+            wanted.SelectMany(line => Former(line)?.Select(static filter => $"topic read flameedge/{filter}") ?? [line])
+        );
+
+        await InitAsync("--broker", "mqtts://localhost");
+
+        Assert.Equal(ByUser(wanted), ByUser(File.ReadAllLines(file)));
+
+        string[]? Former(string line) =>
+            line.Split('/') switch
+            {
+                ["topic read flameedge", "data", _, "spec", _, _, "controller", _] =>
+                [
+                    "data/+/spec/default/+/+/controller",
+                    "data/+/spec/default/+/+/controller_0",
+                    "data/_controllers/#",
+                ],
+                ["topic read flameedge", "data", _, "spec", ..] => ["data/+/spec/default/+/+/agent", "data/+/spec/default/+/+/operator_0"],
+                ["topic read flameedge", "data", .., "_all", _] => ofAgents,
+                ["topic read flameedge", "data" or "here", ..] when line.Contains("press", StringComparison.Ordinal) => [],
+                _ => null,
+            };
+
+        static IEnumerable<string> ByUser(string[] lines) =>
+            string.Join('\n', lines)
+                .Split("\nuser ")
+                .Select(static part =>
+                    string.Join('\n', part.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal))
+                );
+    }
+
     [Fact]
     public async Task Who_is_taken_off_the_policy_loses_the_rights_of_a_controller()
     {

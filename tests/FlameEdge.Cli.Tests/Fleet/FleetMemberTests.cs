@@ -213,7 +213,7 @@ public sealed class FleetMemberTests : IDisposable
 
     private async Task AclAsync(params string[] arguments)
     {
-        var outcome = await Outcome.OfAsync(["topology", "acl", "--any-job", "--broker-type", "mosquitto", "--out", Rights, .. arguments]);
+        var outcome = await Outcome.OfAsync(["topology", "acl", "--broker-type", "mosquitto", "--out", Rights, .. arguments]);
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Error);
     }
 }

@@ -85,6 +85,18 @@ public sealed class RightsFileTests : IDisposable
     }
 
     [Fact]
+    public async Task A_job_and_the_option_for_all_jobs_change_nothing()
+    {
+        string[] command = ["topology", "acl", "--broker-type", "mosquitto", "--agents", "mill-1"];
+
+        var plain = await Outcome.OfAsync(command);
+        var former = await Outcome.OfAsync([.. command, "--any-job", "job.yaml"]);
+
+        Assert.Equal((ExitCode.Ok, plain.Output), (former.Code, former.Output));
+        Assert.Contains("you can leave out job.yaml", former.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_new_user_of_HiveMQ_is_locked_so_that_the_file_stays_valid()
     {
         await WriteAsync("hivemq", "mill-1");
@@ -171,7 +183,7 @@ public sealed class RightsFileTests : IDisposable
     }
 
     private Task<Outcome> CallAsync(string product, string agents, params string[] more) =>
-        Outcome.OfAsync(["topology", "acl", "--any-job", "--agents", agents, "--broker-type", product, "--out", Rights, .. more]);
+        Outcome.OfAsync(["topology", "acl", "--agents", agents, "--broker-type", product, "--out", Rights, .. more]);
 
     private async Task<string> WriteAsync(string product, string agents, params string[] more)
     {

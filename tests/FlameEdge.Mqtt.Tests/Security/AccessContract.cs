@@ -12,16 +12,22 @@ namespace FlameEdge.Mqtt.Tests.Security;
 public abstract class AccessContract : IAsyncLifetime
 {
     // Everybody in it; the broker's own is issued with the authority.
-    private static readonly string[] s_everybody = ["attacker", "victim", "top", "boss", "desk", "observer"];
+    private static readonly string[] s_everybody = ["attacker", "victim", "top", "boss", "desk", "observer", "former"];
 
-    // The victim's job is not the attacker's own; the aggregator of both their jobs stays on "top".
     private static readonly AccessAttacks s_attacks = new("attacker", "victim", "boss", "desk", "mine", "theirs");
 
     private static readonly IReadOnlyList<(string Filter, string Topic)> s_reads =
     [
         .. s_attacks.Reads,
-        ("flameedge/data/mine/param/default/+/+/aggregator_0", "flameedge/data/mine/param/default/victim/trainer_1/aggregator_0"),
+        ("flameedge/data/mine/param/default/+/top/aggregator_0", "flameedge/data/mine/param/default/victim/top/aggregator_0"),
     ];
+
+    // The rules for jobs that 0.5.0 gave a gateway.
+    private static readonly UserAccess s_former = new(
+        "former",
+        ["flameedge/fleet/former/alive", "flameedge/data/+/+/+/former/+/+", "flameedge/here/+/+/+/former/+"],
+        ["flameedge/fleet/+/alive", "flameedge/here/+/+/+/+/+", "flameedge/data/+/+/+/+/+/+"]
+    );
 
     private protected virtual TestIdentities Identities { get; } = new();
 
@@ -50,10 +56,9 @@ public abstract class AccessContract : IAsyncLifetime
                 Agents = [new("attacker"), new("victim"), new("top")],
                 Controllers = [new("boss")],
                 Operators = [new("desk")],
-                Jobs = [AccessJobs.Mine],
             }
         );
-        Rules = new([.. Rules.Users, new UserAccess("observer", ["#"], ["#"])]);
+        Rules = new([.. Rules.Users, s_former, new UserAccess("observer", ["#"], ["#"])]);
         _port = await StartAsync();
     }
 
@@ -138,6 +143,20 @@ public abstract class AccessContract : IAsyncLifetime
         }
     }
 
+    [Theory]
+    [InlineData("former", "agent", true)]
+    [InlineData("victim", "agent", false)]
+    [InlineData("boss", "controller", false)]
+    [InlineData("observer", "agent", false)]
+    public async Task A_program_finds_out_whether_it_has_the_rights_of_an_older_release(string user, string role, bool areOld)
+    {
+        var token = TestContext.Current.CancellationToken;
+        await using var session = await MqttSession.ConnectAsync(OptionsOf(user), new(user), cancellationToken: token);
+
+        Assert.Equal(areOld, await new OldRightsWatch(session, role, TimeSpan.FromMinutes(1)).AreOldAsync(token));
+        Assert.True(session.IsConnected);
+    }
+
     [Fact]
     public async Task A_last_will_is_judged_like_any_publish()
     {
@@ -166,31 +185,16 @@ public abstract class AccessContract : IAsyncLifetime
             (agent, "flameedge/job/mine/attacker/state", boss, "flameedge/job/+/+/state"),
             (agent, "flameedge/fleet/attacker/alive", top, "flameedge/fleet/+/alive"),
             (boss, "flameedge/fleet/attacker/task", agent, "flameedge/fleet/attacker/task"),
-            (boss, "flameedge/job/mine/boss/state", agent, "flameedge/job/mine/+/state"),
-            (
-                boss,
-                "flameedge/data/mine/spec/default/boss/controller_0/attacker_0",
-                agent,
-                "flameedge/data/mine/spec/default/+/+/attacker_0"
-            ),
-            (
-                agent,
-                "flameedge/data/mine/spec/default/attacker/attacker_0/controller_0",
-                boss,
-                "flameedge/data/+/spec/default/+/+/controller_0"
-            ),
+            (boss, "flameedge/data/mine/spec/default/boss/attacker/attacker_0", agent, "flameedge/data/mine/spec/default/+/attacker/+"),
+            (agent, "flameedge/data/mine/spec/default/attacker/boss/controller_0", boss, "flameedge/data/+/spec/default/+/boss/+"),
             (desk, "flameedge/fleet/attacker/config", agent, "flameedge/fleet/attacker/config"),
             (desk, "flameedge/job/mine/desk/desired", boss, "flameedge/job/+/+/desired"),
-            (desk, "flameedge/data/mine/spec/default/desk/desk_0/controller_0", boss, "flameedge/data/+/spec/default/+/+/controller_0"),
-            (
-                agent,
-                "flameedge/data/mine/param/default/attacker/trainer_0/aggregator_0",
-                top,
-                "flameedge/data/mine/param/default/+/+/aggregator_0"
-            ),
-            (top, "flameedge/data/mine/param/default/top/aggregator_0/trainer", agent, "flameedge/data/mine/param/default/+/+/trainer"),
-            (top, "flameedge/here/mine/param/default/top/aggregator_0", agent, "flameedge/here/mine/param/default/top/aggregator_0"),
-            (boss, "flameedge/here/mine/param/default/top/aggregator_0", agent, "flameedge/here/mine/param/default/+/+"),
+            (desk, "flameedge/data/mine/spec/default/desk/boss/controller_0", boss, "flameedge/data/+/spec/default/+/boss/+"),
+            (boss, "flameedge/data/mine/spec/default/boss/desk/desk_0", desk, "flameedge/data/mine/spec/default/+/desk/desk_0"),
+            (agent, "flameedge/data/mine/param/default/attacker/top/aggregator_0", top, "flameedge/data/mine/param/default/+/top/+"),
+            (top, "flameedge/data/mine/param/default/top/_all/trainer", agent, "flameedge/data/mine/param/default/+/_all/trainer"),
+            (top, "flameedge/here/mine/param/default/top/attacker", agent, "flameedge/here/mine/param/default/+/attacker"),
+            (top, "flameedge/here/mine/param/default/top/aggregator_0", top, "flameedge/here/mine/param/default/top/aggregator_0"),
         ];
         foreach (var (_, _, to, filter) in needed)
         {

@@ -13,7 +13,6 @@ public class AccessGoldenTests
             Agents = [new("attacker"), new("top")],
             Controllers = [new("boss")],
             Operators = [new("desk")],
-            Jobs = [AccessJobs.Mine, AccessJobs.Movable],
             Telemetry = ["plant/%u/vibration"],
         }
     );

@@ -6,7 +6,6 @@ using FlameEdge.Scenarios.Kill;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Scenarios.Canoe;
 
@@ -90,24 +89,20 @@ public class CanoeFleetTests
     [Fact]
     public void The_access_list_lets_a_device_ask_answer_and_judge_under_its_own_name_only()
     {
-        var found = new SpecProblems();
-        var plan = Expansion.Expand(
-            JobReader.Read(JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(Job), "job.json", found)!, "/jobs", [], null, found)!
-        ); // It has been run above.
         var access = AccessRules.For(
-            new AccessRequest { Agents = [.. s_agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] }
+            new AccessRequest { Agents = [.. s_agents.Select(agent => new AgentId(agent)), new AgentId("server")] }
         );
         var target = access.Users.Single(user => user.User == "gw-0");
         var other = access.Users.Single(user => user.User == "gw-1");
 
-        Assert.True(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-0/site_0/site_1"));
-        Assert.True(target.MayWrite($"flameedge/data/{Name}/request/default/gw-0/site_0/directory_0"));
+        Assert.True(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-0/gw-1/site_1"));
+        Assert.True(target.MayWrite($"flameedge/data/{Name}/request/default/gw-0/server/directory_0"));
         Assert.True(target.MayWrite($"flameedge/job/{Name}/gw-0/event"));
-        Assert.False(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-1/site_1/site_2"));
-        Assert.False(target.MayWrite($"flameedge/data/{Name}/request/default/server/directory_0/site_1"));
-        Assert.True(target.MayRead($"flameedge/data/{Name}/packet/default/+/+/site_0"));
-        Assert.True(target.MayRead($"flameedge/data/{Name}/request/default/+/+/site_0"));
+        Assert.False(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-1/gw-2/site_2"));
+        Assert.False(target.MayWrite($"flameedge/data/{Name}/request/default/server/gw-1/site_1"));
+        Assert.True(target.MayRead($"flameedge/data/{Name}/packet/default/+/gw-0/site_0"));
+        Assert.True(target.MayRead($"flameedge/data/{Name}/request/default/+/gw-0/site_0"));
         Assert.False(other.MayRead($"flameedge/data/{Name}/packet/default/+/+/site_0"));
-        Assert.False(other.MayRead($"flameedge/data/{Name}/packet/default/gw-2/site_2/site_0"));
+        Assert.False(other.MayRead($"flameedge/data/{Name}/packet/default/gw-2/gw-0/site_0"));
     }
 }

@@ -37,7 +37,6 @@ public sealed class ClusterFaults
         var (code, _, error) = await Command.CallAsync(
             "topology",
             "acl",
-            "--any-job",
             "--agents",
             string.Join(',', ClusterFleet.Agents),
             "--controllers",

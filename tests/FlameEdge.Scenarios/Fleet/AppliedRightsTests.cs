@@ -75,7 +75,6 @@ public sealed class AppliedRightsTests
                 agents,
                 "--controllers",
                 controller,
-                "--any-job",
                 "--broker-type",
                 "mosquitto-dynsec",
                 "--apply",

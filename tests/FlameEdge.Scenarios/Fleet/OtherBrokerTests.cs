@@ -62,7 +62,6 @@ public sealed class OtherBrokerTests : IDisposable
         var (code, _, error) = await Command.CallAsync([
             "topology",
             "acl",
-            _folder["job.json"],
             "--agents",
             string.Join(',', s_agents),
             "--controllers",

@@ -85,7 +85,6 @@ public sealed class SecuredFleet : IAsyncLifetime
         var (code, _, error) = await Command.CallAsync(
             "topology",
             "acl",
-            job,
             "--agents",
             string.Join(',', [.. s_agents, "gw-9"]),
             "--controllers",

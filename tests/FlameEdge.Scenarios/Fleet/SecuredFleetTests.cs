@@ -94,7 +94,7 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
         }
 
         await using var attacker = await ConnectAsync("gw-3");
-        await attacker.SubscribeAsync($"flameedge/job/{SecuredFleet.Job}/+/state");
+        await attacker.SubscribeAsync("flameedge/live/gw-3/end");
         foreach (
             var filter in reads.Select(read => read.Filter).Concat(["$SYS/#", "+/+/+", "flameedge/fleet/gw-0/+", "flameedge/+/+/+/spec"])
         )
@@ -107,7 +107,7 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
             await fleet.Observer.PublishAsync(topic, "secret");
         }
 
-        await fleet.Observer.PublishAsync($"flameedge/job/{SecuredFleet.Job}/observer/state", "the end");
+        await fleet.Observer.PublishAsync("flameedge/live/gw-3/end", "the end");
         await attacker.UntilAsync(message => message.Text == "the end", "the last message, which it may read");
         foreach (var topic in reads.Select(read => read.Topic).Distinct(StringComparer.Ordinal))
         {

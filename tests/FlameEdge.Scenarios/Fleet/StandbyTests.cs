@@ -23,7 +23,6 @@ public sealed class StandbyTests
         var (code, _, error) = await Command.CallAsync(
             "topology",
             "acl",
-            "--any-job",
             "--agents",
             string.Join(',', StandbyFleet.Agents),
             "--operators",

@@ -113,6 +113,8 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
         return Task.FromResult<string?>(null);
     }
 
+    public Task WatchRightsAsync(Func<bool, Task> report, CancellationToken cancellationToken) => report(false);
+
     public async Task WatchRequestsAsync(Action asked, CancellationToken cancellationToken)
     {
         void Take(AgentId agent)

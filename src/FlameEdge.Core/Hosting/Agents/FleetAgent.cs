@@ -54,6 +54,7 @@ internal sealed partial class FleetAgent : IDisposable
     private long _alarmed;
     private volatile bool _isBirthOverwritten;
     private volatile bool _isAsked;
+    private volatile bool _hasOldRights;
     private long _lastTurn;
     private long _started;
     private long _reportedBytes;
@@ -167,6 +168,7 @@ internal sealed partial class FleetAgent : IDisposable
             heartbeat.RunAsync,
             TurnAsync,
             WatchRequestsAsync,
+            WatchRightsAsync,
             FetchModelsAsync
         );
     }
@@ -181,6 +183,23 @@ internal sealed partial class FleetAgent : IDisposable
         _setup.Bulletin is IRepairingBulletin broker
             ? broker.WatchRequestsAsync(() => _isAsked = true, cancellationToken)
             : Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
+
+    private async Task WatchRightsAsync(CancellationToken cancellationToken)
+    {
+        await ((_setup.Bulletin as IRepairingBulletin)?.WatchRightsAsync(NoteAsync, cancellationToken) ?? Task.CompletedTask);
+        await Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
+
+        Task NoteAsync(bool isOld)
+        {
+            if (isOld != _hasOldRights)
+            {
+                _hasOldRights = isOld;
+                _notices.Changed();
+            }
+
+            return Task.CompletedTask;
+        }
+    }
 
     // Task revisions are counted for each agent name. Under a new name they begin at 1.
     private RememberedAgent Named(RememberedAgent known) =>
@@ -392,6 +411,7 @@ internal sealed partial class FleetAgent : IDisposable
             Work = work,
             Config = _core.Facts.Config,
             BytesToday = _reportedBytes,
+            HasOldRights = _hasOldRights ? true : null,
             LastLoss = _setup.Contact.LastLoss,
             SetAside = setAside.Count > 0 ? [.. setAside.TakeLast(MaxNamedFolders).Select(static key => $"{key}")] : null,
             SetAsideCount = setAside.Count > 0 ? setAside.Count : null,

@@ -33,6 +33,33 @@ public sealed class ProblemTests
     }
 
     [Fact]
+    public async Task Old_rights_are_listed_once_all_agents_are_upgraded_and_until_no_gateway_has_them()
+    {
+        await using var bench = await StartAsync();
+        await bench.ChangeAsync(static (core, _) => core.Fleet.Find("gw-1")!.Birth = ScriptedFleet.Birth("gw-1") with { Protocol = 0 });
+        await bench.ChangeAsync(static (core, _) => core.HasOldRights = true);
+        await bench.PassAsync(10);
+        Assert.DoesNotContain("old-rights fleet", bench.Listed);
+
+        await bench.ChangeAsync(
+            static (core, _) =>
+                core.Fleet.Find("gw-1")!.Birth = ScriptedFleet.Birth("gw-1") with { Protocol = FlameEdge.Diagnostics.Protocol.Number }
+        );
+        await bench.PassAsync(10);
+        Assert.Equal(["old-rights fleet"], bench.Listed);
+        Assert.Contains("'flame-edge fleet init --broker URL'", bench.Lists[^1].Problems[0].Text, StringComparison.Ordinal);
+
+        await bench.PostAsync("gw-1", BulletinKind.State, """{"agent":"gw-1","incarnation":1,"state":"ready","hasOldRights":true}""");
+        await bench.ChangeAsync(static (core, _) => core.HasOldRights = false);
+        await bench.PassAsync(10);
+        Assert.StartsWith("gw-1 could read other gateways' messages", bench.Lists[^1].Problems[0].Text, StringComparison.Ordinal);
+
+        await bench.PostAsync("gw-1", BulletinKind.State, """{"agent":"gw-1","incarnation":1,"state":"ready"}""");
+        await bench.PassAsync(10);
+        Assert.Empty(bench.Listed);
+    }
+
+    [Fact]
     public async Task A_lost_agent_is_listed_after_15_s_and_keeps_its_time_over_a_restart_at_an_empty_broker()
     {
         await using var bench = await StartAsync();
