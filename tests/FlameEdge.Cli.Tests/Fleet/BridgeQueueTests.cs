@@ -30,9 +30,9 @@ public sealed class BridgeQueueTests
         await UntilRetainedAsync(fleet, Alarm);
 
         site.Line.Cut(staysDown: true);
-        await SendAsync(fleet, "flameedge/data/presses/param/default/gw-2/aggregator_0/trainer");
+        await SendAsync(fleet, "flameedge/data/presses/param/default/gw-2/gw-1/trainer");
         await SendAsync(fleet, Command);
-        await SendAsync(site.Broker, "flameedge/data/presses/param/default/gw-1/trainer_0/aggregator_0");
+        await SendAsync(site.Broker, "flameedge/data/presses/param/default/gw-1/gw-2/aggregator_0");
         await SendAsync(site.Broker, "flameedge/live/gw-1/ovens/oven-1/history", bytes: 1_100_000);
         await SendAsync(site.Broker, Event);
         await RestartAsync(fleet);
@@ -45,7 +45,7 @@ public sealed class BridgeQueueTests
 
         await Eventually.HoldsAsync(() => TopicsOf(atFleet).Contains(Event) && TopicsOf(atSite).Contains(Command));
         Assert.Equal([Configuration, Event, Alarm], TopicsOf(atFleet));
-        Assert.Equal([Configuration, Alarm, Command], TopicsOf(atSite));
+        Assert.Equal(["flameedge/fleet/_bridge/alive", Configuration, Alarm, Command], TopicsOf(atSite));
     }
 
     private static List<string> TopicsOf(IEnumerable<MqttApplicationMessage> messages) =>
@@ -74,7 +74,7 @@ public sealed class BridgeQueueTests
         await client.PublishBinaryAsync(topic, new byte[bytes], MqttQualityOfServiceLevel.AtLeastOnce, isRetained, Stop);
     }
 
-    private static async Task<IMqttClient> ListenAsync(Mosquitto broker, string filter, ConcurrentQueue<MqttApplicationMessage> heard)
+    internal static async Task<IMqttClient> ListenAsync(Mosquitto broker, string filter, ConcurrentQueue<MqttApplicationMessage> heard)
     {
         var client = await ConnectAsync(broker);
         client.ApplicationMessageReceivedAsync += arrived =>

@@ -15,8 +15,8 @@ public sealed class BridgeTests
         using var folder = new TemporaryFolder();
         using var log = new TestOutput();
         await using var fleet = await StartFleetAsync();
-        await using var north = await StartAsync(fleet, "press-1", "press-2");
-        await using var south = await StartAsync(fleet, "press-2", "press-1");
+        await using var north = await StartAsync(fleet, "press-1");
+        await using var south = await StartAsync(fleet, "press-2");
         await using var first = new JoinedAgent("press-1", UrlOf(north.Broker), folder["north"], s_sample, log);
         await using var second = new JoinedAgent("press-2", UrlOf(south.Broker), folder["south"], s_sample, log);
         await using var person = await VisitAsync(fleet);
@@ -60,6 +60,12 @@ public sealed class BridgeTests
     }
 
     [Fact]
+    public void Each_topic_of_the_fleet_names_the_sites_agent_and_no_other_member() =>
+        Assert.All(ShippedLines.Where(static line => line.StartsWith("topic ", StringComparison.Ordinal)), static line =>
+            Assert.Matches(@"^topic flameedge/[a-z]+(/\+)*/gw-1(/\+)*(/[a-z]+)? (in|out) [01]$", line)
+        );
+
+    [Fact]
     public void No_topic_goes_both_ways()
     {
         var filters = ShippedLines
@@ -70,8 +76,11 @@ public sealed class BridgeTests
         Assert.Equal(["out", "in"], filters.Select(static direction => direction.Key));
         Assert.All(filters["out"], sent => Assert.DoesNotContain(filters["in"], received => ShareTopic(sent, received)));
 
+        // An agent sends nothing to itself through a broker.
         static bool ShareTopic(string[] one, string[] other) =>
-            (one.Length == other.Length || one[^1] == "#" || other[^1] == "#") && one.Zip(other).All(Overlap);
+            (one.Length == other.Length || one[^1] == "#" || other[^1] == "#")
+            && one.Zip(other).All(Overlap)
+            && (one, other) is not ([_, "here" or "data", _, _, _, "gw-1", ..], [_, _, _, _, _, _, "gw-1", ..]);
 
         static bool Overlap((string Sent, string Received) level) =>
             level.Sent == level.Received || level is ("+" or "#", _) or (_, "+" or "#");

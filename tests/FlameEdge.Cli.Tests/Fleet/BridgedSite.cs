@@ -26,12 +26,20 @@ internal sealed class BridgedSite(Mosquitto broker, TcpProxy line) : IAsyncDispo
         );
 
     /// <summary>Starts a site. It replaces only what the file asks its reader to replace, and keeps mosquitto's default limits.</summary>
-    public static async Task<BridgedSite> StartAsync(Mosquitto fleet, string agent = "gw-1", string peer = "gw-2")
+    /// <param name="member">The agent's folder in a secured fleet; null for a bridge without TLS.</param>
+    public static async Task<BridgedSite> StartAsync(Mosquitto fleet, string agent = "gw-1", string? member = null)
     {
         var line = new TcpProxy(() => fleet.Port);
         var bridge = ShippedLines
-            .Select(text => text.StartsWith("address ", StringComparison.Ordinal) ? $"address 127.0.0.1:{line.Port}" : text)
-            .Select(text => text.Replace("gw-1", agent, StringComparison.Ordinal).Replace("gw-2", peer, StringComparison.Ordinal));
+            .Select(text =>
+                text.StartsWith("address ", StringComparison.Ordinal)
+                    ? $"address {(member is null ? "127.0.0.1" : "localhost")}:{line.Port}"
+                    : text
+            )
+            .Select(text => text.Replace("gw-1", agent, StringComparison.Ordinal))
+            .Select(text =>
+                member is not null && text.StartsWith("#bridge_", StringComparison.Ordinal) ? WithFile(text[1..], member) : text
+            );
         var broker = await Mosquitto.StartAsync(
             (home, port) =>
                 [$"listener {port} 127.0.0.1", "allow_anonymous true", "persistence true", $"persistence_location {home}/", .. bridge]
@@ -63,4 +71,7 @@ internal sealed class BridgedSite(Mosquitto broker, TcpProxy line) : IAsyncDispo
         await broker.DisposeAsync();
         await line.DisposeAsync();
     }
+
+    private static string WithFile(string setting, string member) =>
+        setting.Replace("/etc/mosquitto/certs", member, StringComparison.Ordinal).Replace(".crt", ".pem", StringComparison.Ordinal);
 }
