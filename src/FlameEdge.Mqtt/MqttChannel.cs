@@ -102,7 +102,8 @@ internal sealed partial class MqttChannel
 
     bool IPlacedChannel.IsJoined => _isJoined;
 
-    int IPacketPort.RefusedPacketBytes => Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes);
+    int IPacketPort.RefusedPacketBytes =>
+        Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes) - _envelope.Length;
 
     int IPacketPort.QuickPacketBytes => AvoidsBroker ? int.MaxValue : _session.Bulk.Speed.PacketBytes;
 

@@ -7,6 +7,7 @@ using FlameEdge.Hosting;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet;
 using MQTTnet.Formatter;
 
@@ -81,7 +82,7 @@ public class MaskedTrafficTests
                 Backend = "mqtt",
                 SecureAggregation = isSecure ? new() : null,
             },
-            [.. plan.Workers.Select(worker => worker with { Agent = s_edge })]
+            [.. plan.Workers.Select(worker => worker with { Agent = worker.Dataset is null ? new("top") : s_edge })]
         );
         var updates = new ConcurrentBag<byte[]>();
         var traffic = new ConcurrentQueue<byte[]>();
@@ -103,11 +104,7 @@ public class MaskedTrafficTests
         );
         await reader.SubscribeAsync("#", cancellationToken: TestContext.Current.CancellationToken);
 
-        await using var session = await MqttSession.ConnectAsync(
-            new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") },
-            s_edge
-        );
-        await using var backend = new MqttChannelBackend(session);
+        await using var backend = new MqttFleet(new MqttOptions { Broker = broker.Uri }, TimeProvider.System, NullLoggerFactory.Instance);
 
         // The first round starts from zeros, so what is trained is what changed.
         var engine = new SoftmaxEngine { OnTrained = (_, values) => updates.Add(MemoryMarshal.AsBytes(values.AsSpan(0, Known)).ToArray()) };

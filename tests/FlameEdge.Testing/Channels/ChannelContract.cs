@@ -289,15 +289,15 @@ public abstract class ChannelContract : IAsyncLifetime
     public async Task A_worker_the_plan_does_not_put_here_is_not_seen()
     {
         var fleet = new Fleet(1);
-        var (aggregator, _) = await SitAsync(fleet, 1);
+        var (aggregator, trainers) = await SitAsync(fleet, 1);
 
-        var stranger = await SitAsync(new Fleet(2).TrainerEnd(1));
-        var impostor = await SitAsync(new Fleet(1, trainerAgent: _ => "elsewhere").TrainerEnd(0, incarnation: 9));
+        await SitAsync(new Fleet(2).TrainerEnd(1));
+        await SitAsync(new Fleet(1, trainerAgent: _ => "elsewhere").TrainerEnd(0, incarnation: 9));
 
-        // The two see the aggregator, so whatever would reach it has had its chance when its true trainer is heard again.
-        await stranger.MeetsAsync(Fleet.Aggregator);
-        await impostor.MeetsAsync(Fleet.Aggregator);
-        Assert.Equal(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)), Assert.Single(aggregator.Channel.Peers));
+        // The presence of the two has had its chance when the true trainer's later one arrives.
+        await trainers[0].Channel.JoinAsync(new PeerCard(7), Never).WaitAsync(Seat.Bound);
+        await aggregator.UntilAsync(events => events.OfType<PeerJoined>().Any(joined => joined.Peer.Card.Samples == 7), "the new card");
+        Assert.Equal(new Peer(Fleet.Trainer(0), 1, new PeerCard(7)), Assert.Single(aggregator.Channel.Peers));
     }
 
     [Fact]
