@@ -75,6 +75,7 @@ public sealed class ThroughputTests(ITestOutputHelper output)
         new()
         {
             Kind = MessageKind.Update,
+            IsShared = true,
             Round = round,
             Body = new ReadOnlySequence<byte>(body),
         };

@@ -28,8 +28,8 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
         var namesSigns = agents.Count <= AlwaysNamed || (!HasFewSubscriptions && session.NamedSigns.TryHold(this, agents.Count));
         var signs = namesSigns ? agents.Select(Topics.Alive) : [Topics.AnyAlive()];
 
-        // A controller runs at the fleet's broker.
-        string[] bridge = endpoint.ReportsRefusals ? [] : [Topics.Alive(TopicScheme.Bridge)];
+        // The wildcard covers the sign of a bridge. A controller runs at the fleet's broker.
+        string[] bridge = endpoint.ReportsRefusals || !namesSigns ? [] : [Topics.Alive(TopicScheme.Bridge)];
         string[] record = HasFewSubscriptions ? [] : [Topics.Record(endpoint)];
         return [.. bridge, Topics.HereFilter(endpoint), .. signs, .. record];
     }

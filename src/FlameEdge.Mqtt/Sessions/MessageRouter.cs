@@ -106,9 +106,9 @@ internal sealed class MessageRouter(
     private void TakeNote(HereTopic here, MqttApplicationMessage message)
     {
         var json = message.Payload.ToArray();
+        former.Take(message.Topic, json);
         if (here.Agent == agent)
         {
-            former.Take(message.Topic, json);
             presence.FoundNote(message.Topic, json);
         }
         else if (here.Last == agent.Value && PresenceJson.ReadMessage(json) is { } read)
