@@ -3,6 +3,8 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Problems;
+using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Topology;
@@ -55,7 +57,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     public void RepeatAlive() => session.RepeatSoon(session.Topics.Alive(session.Agent));
 
     public Task WatchRightsAsync(Func<bool, Task> report, CancellationToken cancellationToken) =>
-        new Access.OldRightsWatch(session, "agent", TimeSpan.FromMinutes(10)).RunAsync(report, cancellationToken);
+        new OldRightsWatch(session, "agent", RightsProblem.AgentPause).RunAsync(report, cancellationToken);
 
     public Bulletin Read(BulletinTopic topic, byte[] message) => signer.Read(topic, session.Topics.Place(topic), message);
 

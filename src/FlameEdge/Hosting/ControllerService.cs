@@ -126,7 +126,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
 
         await using var reports = new TaskGroup(FailureLog.Of(log, "The watch for problems"));
         var rights = new Mqtt.Access.OldRightsWatch(session, "controller", s_rightsAgain);
-        reports.Add(token => rights.RunAsync(isOld => controller.AskAsync((core, _) => core.HasOldRights = isOld, token), token));
+        reports.Add(token => rights.RunAsync(isOld => controller.AskAsync((core, now) => core.Rights.Note(isOld, now), token), token));
         if (webhooks.Length > 0)
         {
             var watch = new ProblemWatch(controller, notifier, () => session.IsConnected, time);

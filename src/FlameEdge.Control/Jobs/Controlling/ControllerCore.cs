@@ -108,8 +108,7 @@ internal sealed class ControllerCore
     /// <summary>The status of the controller's webhook. Setting a new list makes the controller publish its birth message again.</summary>
     public IReadOnlyList<WebhookReport>? Webhooks { get; set; }
 
-    /// <summary>True if the controller has the broker's rights of an older release; null until it has tested that.</summary>
-    public bool? HasOldRights { get; set; }
+    public Problems.RightsProblem Rights { get; } = new();
 
     /// <summary>The epochs that the controller has claimed and seen.</summary>
     public EpochClaims Claims { get; } = new();

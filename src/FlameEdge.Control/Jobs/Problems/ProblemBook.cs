@@ -91,7 +91,7 @@ internal sealed class ProblemBook(ControllerCore core)
     {
         var before = Open.DistinctBy(static problem => problem.Key).ToDictionary(static problem => problem.Key);
         var found = AgentProblems.Find(core, now, effects).Concat(JobProblems.Find(core)).Concat(ModelProblemSource.Find(core));
-        found = found.Concat(core.Fleet.Isolated.Problems()).Concat(RightsProblem.Find(core));
+        found = found.Concat(core.Fleet.Isolated.Problems()).Concat(core.Rights.Find(core, now, effects));
         List<FleetProblem> open = [];
         foreach (var problem in found.DistinctBy(static problem => problem.Key))
         {
@@ -117,7 +117,7 @@ internal sealed class ProblemBook(ControllerCore core)
             { Kind: ProblemKinds.Lost, Agent: { } agent } => AgentProblems.EndingOf(core, agent) is null,
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) is null,
             { Kind: ProblemKinds.Isolated } => false,
-            { Kind: ProblemKinds.OldRights } => core.HasOldRights is null,
+            { Kind: ProblemKinds.OldRights } => core.Rights.AreOld is null,
             _ => ModelProblemSource.IsUncertain(core, problem, start, now, effects),
         };
 

@@ -37,7 +37,7 @@ public sealed class ProblemTests
     {
         await using var bench = await StartAsync();
         await bench.ChangeAsync(static (core, _) => core.Fleet.Find("gw-1")!.Birth = ScriptedFleet.Birth("gw-1") with { Protocol = 0 });
-        await bench.ChangeAsync(static (core, _) => core.HasOldRights = true);
+        await bench.ChangeAsync(static (core, now) => core.Rights.Note(areOld: true, now));
         await bench.PassAsync(10);
         Assert.DoesNotContain("old-rights fleet", bench.Listed);
 
@@ -50,8 +50,10 @@ public sealed class ProblemTests
         Assert.Contains("'flame-edge fleet init --broker URL'", bench.Lists[^1].Problems[0].Text, StringComparison.Ordinal);
 
         await bench.PostAsync("gw-1", BulletinKind.State, """{"agent":"gw-1","incarnation":1,"state":"ready","hasOldRights":true}""");
-        await bench.ChangeAsync(static (core, _) => core.HasOldRights = false);
-        await bench.PassAsync(10);
+        await bench.ChangeAsync(static (core, now) => core.Rights.Note(areOld: false, now));
+        await bench.PassAsync(600);
+        Assert.Empty(bench.Listed);
+        await bench.PassAsync(70);
         Assert.StartsWith("gw-1 could read other gateways' messages", bench.Lists[^1].Problems[0].Text, StringComparison.Ordinal);
 
         await bench.PostAsync("gw-1", BulletinKind.State, """{"agent":"gw-1","incarnation":1,"state":"ready"}""");
