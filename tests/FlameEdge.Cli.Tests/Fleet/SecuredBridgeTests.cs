@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
 using FlameEdge.Agent;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
@@ -47,15 +48,7 @@ public sealed class SecuredBridgeTests : IDisposable
         using var northern = await BridgeQueueTests.ListenAsync(north.Broker, "#", atNorth);
         await Eventually.HoldsAsync(() => IsConnected(atSouth) && IsConnected(atNorth));
         await using var first = new JoinedAgent("press-1", UrlOf(north.Broker), _folder["north"], s_sample, _log);
-        await using var second = new JoinedAgent(
-            "press-2",
-            url,
-            _folder["direct"],
-            s_sample,
-            _log,
-            "--config",
-            _folder["fleet", "press-2", "agent.json"]
-        );
+        await using var second = new JoinedAgent("press-2", url, _folder["direct"], s_sample, _log, "--config", ConfigurationOf("press-2"));
         using var stopping = new CancellationTokenSource();
         string[] serve = ["controller", "--state", _folder["state"], .. As("controller", url)];
         var controller = FlameEdgeHost.RunAsync(serve, null, null, _log, _log, stopping.Token);
@@ -95,6 +88,20 @@ public sealed class SecuredBridgeTests : IDisposable
 
     private static IEnumerable<string[]> OfJobs(IEnumerable<MqttApplicationMessage> heard) =>
         heard.Select(static message => message.Topic.Split('/')).Where(static levels => levels is [_, "data" or "here", ..]);
+
+    // The paths in an agent's file count from the folder in which it starts.
+    private string ConfigurationOf(string agent)
+    {
+        var configuration = JsonNode.Parse(File.ReadAllText(_folder["fleet", agent, "agent.json"]))!;
+        configuration["policy"] = _folder["fleet", agent, "policy.json"];
+        foreach (var key in new[] { "caFile", "certificateFile", "keyFile" })
+        {
+            configuration["broker"]![key] = _folder["fleet", agent, $"{configuration["broker"]![key]}"];
+        }
+
+        File.WriteAllText(_folder[$"{agent}.json"], configuration.ToJsonString());
+        return _folder[$"{agent}.json"];
+    }
 
     private string[] As(string member, string url) => ["--config", _folder["fleet", member, "flame-edge.json"], "--broker", url];
 
