@@ -43,7 +43,10 @@ internal sealed class KnowledgeProvider : IRemembered
         _ensemble = ensemble;
         _lineage = lineage;
         _clock = clock;
-        _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
+        _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true)
+        {
+            Floor = setup.Floor,
+        };
         _random = new PortableRandom(setup.Seed, 4);
         _labelIds = setup.LabelIds;
     }
@@ -100,7 +103,7 @@ internal sealed class KnowledgeProvider : IRemembered
             Lineage = Lineage,
             InputContract = _setup.InputContract,
             Batches = batches,
-            Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label)))],
+            Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label), _setup.Floor))],
         };
 
     /// <summary>Returns the packet for a request, or null if no requested class is known well enough.</summary>
@@ -313,7 +316,7 @@ internal sealed class KnowledgeProvider : IRemembered
             );
         if (knowledge is not null && isAligned)
         {
-            var rest = _examples.Classes.Where(other => other != label).SelectMany(_examples.Rows);
+            var rest = _examples.Lendable.Where(other => other != label).SelectMany(_examples.Rows);
             var sample = new ClassSample(label, BinaryTraining.Stack(_examples.Rows(label)), BinaryTraining.Stack([.. rest]));
             knowledge = knowledge with
             {

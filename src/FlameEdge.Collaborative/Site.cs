@@ -110,6 +110,11 @@ public sealed class Site : ISite
     /// <inheritdoc cref="ModelIntake.Loaded"/>
     internal ulong? BorrowedModel => _models.Loaded;
 
+    /// <summary>False while the network has learned a class below the floor. Its weights would show the few rows.</summary>
+    /// <remarks>A file is read several times, so only its distinct rows count.</remarks>
+    internal bool MayLendModel =>
+        !_replay.Classes.Any(label => _setup.Floor.Withholds((_settings.IsLive ? _replay : _provider.Examples).Seen(label)));
+
     private Ensemble Unaided => _twin?.Alone ?? _ensemble;
 
     private bool MayAsk => IsAsking && _settings.Collaborates;
@@ -323,7 +328,7 @@ public sealed class Site : ISite
     public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;
 
     /// <summary>Returns the packet for a request, or null if this site knows too little.</summary>
-    public byte[]? Help(KnowledgeRequest request) => _provider.Answer(request);
+    public byte[]? Help(KnowledgeRequest request) => request.WantsModel && !MayLendModel ? null : _provider.Answer(request);
 
     /// <summary>Returns the record that this site sends to the directory.</summary>
     public SiteRecord Record() => _provider.Record(Batches, label => _replay.Seen(label), label => _recall.Values[label]);

@@ -1,6 +1,7 @@
 using System.IO.Hashing;
 using System.Text;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative;
 
@@ -38,6 +39,9 @@ public sealed record SiteSetup
         get => field ??= [.. Classes.Select(LabelId)];
         init;
     }
+
+    /// <summary>The site learns a class from its first row, but sends nothing that it has made from a class below this floor.</summary>
+    internal RowFloor Floor { get; init; }
 
     /// <summary>The number of values in a row, as specialists see it.</summary>
     public int RowSize => Backbone?.FeatureCount ?? SampleShape.Aggregate(1, (product, size) => product * size);

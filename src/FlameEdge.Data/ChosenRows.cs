@@ -13,18 +13,22 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <summary>Number of windows that are left out, because they overlap one that is held out.</summary>
     public int Overlapping { get; init; }
 
-    /// <summary>Selects the dataset's part, then splits off its held-out rows.</summary>
-    /// <exception cref="Diagnostics.DatasetException">The source cannot be split in this way.</exception>
+    /// <summary>Number of rows that the floor leaves out, because their classes are small.</summary>
+    public int Withheld { get; init; }
+
+    /// <summary>Selects the dataset's part, applies its floor, then splits off its held-out rows.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The source cannot be split in this way, or has too few rows.</exception>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table)
     {
         // A part is cut by the source's own classes, so that all parts agree even if the job adds classes.
-        var rows = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
+        var part = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
+        var rows = SmallClasses.Allowed(dataset, table, part);
         if (dataset.HoldOut == 0)
         {
-            return new(dataset.IsScored ? table : table.ForLearning(rows), rows, rows, []);
+            return new(dataset.IsScored ? table : table.ForLearning(rows), rows, rows, []) { Withheld = part.Length - rows.Length };
         }
 
-        var (learned, held) = HoldOut.Cut(table, rows, dataset.HoldOut);
+        var (learned, held) = SmallClasses.Refill(dataset, table, rows, HoldOut.Cut(table, rows, dataset.HoldOut));
         if ((dataset.Source is null || dataset.Source.Ahead is not null) && held.Length > 0)
         {
             // A label measured after the cut would leak the held-out data into training.
@@ -38,8 +42,17 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
         }
 
-        return new(table.ForLearning(apart), dataset.IsScored ? held : apart, apart, held) { Overlapping = learned.Length - apart.Length };
+        var kept = SmallClasses.Learnable(dataset, table, apart);
+        return new(table.ForLearning(kept), dataset.IsScored ? held : kept, kept, held)
+        {
+            Overlapping = learned.Length - apart.Length,
+            Withheld = part.Length - rows.Length + apart.Length - kept.Length,
+        };
     }
+
+    /// <summary>A view of <see cref="Table"/>, such as that of a job, without the features that too few of these rows have.</summary>
+    public RowTable Floored(RowFloor floor, RowTable view) =>
+        SparseFeatures.Without(floor, view, SparseFeatures.CountsOf(floor, view, Learned, Held));
 
     /// <summary>All rows of a table, in their order.</summary>
     public static int[] All(RowTable table) => All(table.Count);
@@ -70,11 +83,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             report = report with { Concerns = concerns with { Scored = ScoredOf(dataset) } };
         }
 
-        if (dataset.ReportsSums && report.Standardize == "pooled")
-        {
-            report = TableMoments.AddTo(report, Table, Rows);
-        }
-
+        report = FlooredReport.Of(report, dataset, this);
         if (Overlapping > 0)
         {
             var line = $"{dataset.Id}: {Overlapping} windows are not learned from: they overlap one that is held out.";

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
 
@@ -64,7 +65,7 @@ internal static class SourceFile
     /// <param name="message">What is wrong, and what to do.</param>
     /// <param name="inner">The cause.</param>
     public static DatasetException Fault(string place, DataText message, Exception? inner = null) =>
-        DatasetException.Of($"{place:shown}: {message}", inner);
+        DatasetException.Of($"{PlaceOf(place)}: {message}", inner);
 
     /// <summary>Creates the exception from a constant text, which quotes no data.</summary>
     public static DatasetException Fault(string place, [ConstantExpected] string message, Exception? inner = null) =>
@@ -103,6 +104,12 @@ internal static class SourceFile
             throw Fault(path, $"the file cannot be read ({error.Message.ReplaceLineEndings(" ")})", error);
         }
     }
+
+    // The path of a picture or a recording holds its class, and may tell who or what it shows.
+    private static DataText PlaceOf(string place) =>
+        SampleFormats.OfFile(place.Split(", second ")[0]) is SampleFormats.Pictures or SampleFormats.Sound
+            ? DataText.Of(place, "a file that the gateway's log names")
+            : (DataText)$"{place:shown}";
 
     private static DatasetException Missing(string path, Exception? inner) =>
         Directory.Exists(path)

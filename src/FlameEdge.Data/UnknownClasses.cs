@@ -41,9 +41,9 @@ internal static class UnknownClasses
         }
 
         report.AddRange(
-            unknown.Select(group =>
-                $"{dataset.Id}: {group.Count()} rows of '{NameOf(group.Key)}' left out; the job's classes are {classes}."
-            )
+            from ofClass in unknown
+            group ofClass.Count() by dataset.Floor.Names(ofClass.Count()) ? $"'{NameOf(ofClass.Key)}'" : "small classes" into counts
+            select $"{dataset.Id}: {counts.Sum()} rows of {counts.Key} left out; the job's classes are {classes}."
         );
         int[] known = [.. rows.Where(IsKnown)];
         return known.Length > 0

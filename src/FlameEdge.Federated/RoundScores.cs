@@ -40,5 +40,7 @@ internal static class RoundScores
     }
 
     private static ConfusionMatrix? MatrixOf(ConfusionMatrix? matrix, IReadOnlyList<long>? counts, DataDescription? description) =>
-        matrix is null ? null : RareClasses.WithThresholds(matrix, ThresholdCounts.Of(counts, matrix)).Named(description?.Classes);
+        matrix is null or { Rows: 0 }
+            ? null
+            : RareClasses.WithThresholds(matrix, ThresholdCounts.Of(counts, matrix)).Named(description?.Classes);
 }

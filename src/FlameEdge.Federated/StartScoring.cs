@@ -36,7 +36,7 @@ internal sealed class StartScoring(RoleContext context)
             trainer.Load(first.Span[..trainer.Layout.Length]);
             var score = await context.Compute.RunAsync(
                 context.Training.Threads,
-                () => trainer.Evaluate(rows, cancellationToken),
+                () => trainer.Evaluate(rows, context.Floor, cancellationToken),
                 cancellationToken
             );
             Score = StartScore.Of(s_zero.With(score, context.Description));

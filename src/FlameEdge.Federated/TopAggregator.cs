@@ -399,7 +399,7 @@ internal abstract class TopAggregator : IRole
         _trainer!.Load(Model);
         var score = await _context.Compute.RunAsync(
             _context.Training.Threads,
-            () => _trainer.Evaluate(_evaluation, cancellationToken),
+            () => _trainer.Evaluate(_evaluation, _context.Floor, cancellationToken),
             cancellationToken
         );
         _result = _result!.With(score, _context.Description);

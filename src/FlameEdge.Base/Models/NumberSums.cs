@@ -53,7 +53,7 @@ internal sealed record NumberSums(
             AreOfPatches = AreOfPatches && other.AreOfPatches,
         };
 
-    /// <summary>True if each sum covers the given number of rows.</summary>
+    /// <summary>True if each sum covers the given number of rows. The bins may leave some out.</summary>
     public bool AreOf(long rows) =>
         Errors.Count == rows
         && FromMean.Count == rows
@@ -61,7 +61,7 @@ internal sealed record NumberSums(
         && Measured.Count == rows
         && Week?.AreWithin(rows) != false
         && (
-            Matrix is null ? Spread?.IsOf(rows) == true : Spread is null && Matrix.Rows == rows && Matrix.Classes.Count == NumberBins.Count
+            Matrix is null ? Spread?.IsOf(rows) == true : Spread is null && Matrix.Rows <= rows && Matrix.Classes.Count == NumberBins.Count
         );
 
     /// <summary>Computes the score from the sums.</summary>

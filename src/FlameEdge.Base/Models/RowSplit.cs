@@ -1,3 +1,5 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Models;
 
 /// <summary>Splits a dataset by rows that are drawn with a seed.</summary>
@@ -10,7 +12,8 @@ internal static class RowSplit
     /// Chooses the rows. With measured values, the last rows are always held out, because rows in the middle resemble their kept
     /// neighbours.
     /// </param>
-    public static (Dataset Kept, Dataset HeldOut) Of(Dataset data, double share, ulong seed)
+    /// <param name="floor">Each class keeps at least so many rows. If fewer would be held out, none is.</param>
+    public static (Dataset Kept, Dataset HeldOut) Of(Dataset data, double share, ulong seed, RowFloor floor = default)
     {
         int[] order = [.. Enumerable.Range(0, data.Count)];
         if (data.HasNumbers)
@@ -23,7 +26,10 @@ internal static class RowSplit
         }
 
         var held = Math.Clamp((int)(share * data.Count), 0, Math.Max(0, data.Count - 1));
-        return (Rows(data, order[held..]), Rows(data, order[..held]));
+        var left = order.CountBy(row => data.Labels.Span[row]).ToDictionary();
+        int[] heldOut = [.. order[..held].Where(row => floor.Names(--left[data.Labels.Span[row]]))];
+        heldOut = floor.Withholds(heldOut.Length) ? [] : heldOut;
+        return (Rows(data, order.Except(heldOut)), Rows(data, heldOut));
     }
 
     /// <summary>Returns the rows with the given indices, in ascending order.</summary>

@@ -53,6 +53,9 @@ public sealed record RoleContext
     /// <summary>The datasets that this process reads or collects; null if it only has <see cref="LoadAsync"/>.</summary>
     internal IDescribedDatasets? Datasets { get; init; }
 
+    /// <summary>The fewest rows that a message may rest on; none outside an agent.</summary>
+    internal RowFloor Floor { get; init; }
+
     /// <summary>The models that the trainers of a simulation share; null in a run that stores its updates.</summary>
     internal SharedModels? Simulation { get; init; }
 

@@ -85,6 +85,12 @@ public sealed record DatasetSpec
     /// <summary>True if a site learns from the dataset's windows as they arrive.</summary>
     internal bool IsLive { get; init; }
 
+    /// <summary>The floor of the agent that reads the dataset; none outside an agent.</summary>
+    internal RowFloor Floor { get; init; }
+
+    /// <summary>True if the rows of small classes are loaded too. A Canoe site learns them, and applies the floor when it sends.</summary>
+    internal bool KeepsSmallClasses { get; init; }
+
     /// <summary>Every file that the dataset names.</summary>
     internal IEnumerable<string> Files =>
         Standardize

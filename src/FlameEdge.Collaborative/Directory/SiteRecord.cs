@@ -1,3 +1,5 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Collaborative.Directory;
 
 /// <summary>
@@ -58,4 +60,8 @@ public sealed record ClassRecord(ulong LabelId, byte CountStep, byte RecallStep)
     /// <summary>Encodes a row count and a recall as a record.</summary>
     public static ClassRecord Of(ulong labelId, double count, double recall) =>
         new(labelId, (byte)Math.Clamp(Math.Round(8 * Math.Log2(1 + count)), 0, 255), (byte)Math.Round(255 * Math.Clamp(recall, 0, 1)));
+
+    /// <summary>Encodes a record, without the recall of a class below the floor.</summary>
+    internal static ClassRecord Of(ulong labelId, double count, double recall, RowFloor floor) =>
+        Of(labelId, count, floor.Names((long)count) ? recall : 0);
 }

@@ -131,7 +131,9 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
     /// <summary>Returns the model to lend for a request, or null if this site has none that is clearly closer.</summary>
     public PastModel? Lend(ModelWish wish) =>
-        _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer
+        site.MayLendModel
+        && _past.Closest(wish.Conditions) is { } model
+        && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer
             ? model with
             {
                 Model = model.Model with { LabelIds = [.. setup.LabelIds] },

@@ -32,7 +32,14 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <param name="name">The name of the worker.</param>
     /// <param name="description">The classes and features that the sites agreed on.</param>
     /// <param name="weightDecay">Pulls the network's parameters towards zero.</param>
-    public static SharedSite Of(JobSpec job, string name, DataDescription description, float weightDecay, TimeProvider time)
+    public static SharedSite Of(
+        JobSpec job,
+        string name,
+        DataDescription description,
+        float weightDecay,
+        TimeProvider time,
+        RowFloor floor = default
+    )
     {
         var classes = new LiveClasses(description.Classes);
         var setup = new SiteSetup
@@ -43,6 +50,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             SampleShape = [description.Width],
             Inputs = job.Canoe.Inputs ?? job.Name.Value,
             Seed = Seeds.Derive(job.Seed, name, 0),
+            Floor = floor,
         };
         var hidden = job.Model!.Hidden; // Reading the job has checked that it has a model.
         var settings = CanoeTerms.SettingsOf(job.Canoe);

@@ -52,7 +52,8 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         ];
     }
 
-    private int Needed(double leastCount) => Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
+    private int Needed(double leastCount) =>
+        Math.Max(Site.Setup.Floor.Rows, Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows);
 
     private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1)).Where(label => Classes[label].Length > 0);
 

@@ -28,7 +28,10 @@ internal sealed class RegionKnowledgeProvider : IRemembered
         _model = model;
         _random = random;
         _clock = clock;
-        _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
+        _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true)
+        {
+            Floor = setup.Floor,
+        };
         _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
         Lineage = (uint)ModelHash;
     }
@@ -83,7 +86,10 @@ internal sealed class RegionKnowledgeProvider : IRemembered
             Lineage = Lineage,
             InputContract = _setup.InputContract,
             Batches = batches,
-            Classes = [.. _examples.Classes.Select(region => ClassRecord.Of(_regionIds[region], count(region), recall(region)))],
+            Classes =
+            [
+                .. _examples.Classes.Select(region => ClassRecord.Of(_regionIds[region], count(region), recall(region), _setup.Floor)),
+            ],
         };
 
     void IRemembered.Write(SnapshotWriter writer) => ((IRemembered)_examples).Write(writer);

@@ -39,6 +39,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
             if (found.Count == 0 ? classes[label].Own is not null : IsDue(label, basis))
             {
                 classes[label].Own = found.Count == 0 ? null : Cut(label, rows);
+                classes[label].Lent = ToLend(classes[label].Own, label, rows);
                 _bases[label] = found.Count == 0 ? null : basis;
                 _newRows[label] = 0;
                 hasChanged = true;
@@ -48,10 +49,18 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         return hasChanged;
     }
 
+    // The rows of other classes are the specialist's counterexamples.
+    private RelativeSpecialist? ToLend(RelativeSpecialist? own, int label, IReadOnlyList<(string Device, float[] Values)>[] rows) =>
+        own is not { IsProven: true } || setup.Floor.Withholds(own.Rows) ? null
+        : Array.Exists(rows, found => setup.Floor.Withholds(found.Count))
+            ? Cut(label, Array.ConvertAll(rows, found => setup.Floor.Withholds(found.Count) ? [] : found))
+        : own;
+
     private bool IsDue(int label, Basis now) =>
         _bases[label] is not { } before
         || now.Classes != before.Classes
         || now.Modes != before.Modes
+        || setup.Floor.Withholds(now.Rows) != setup.Floor.Withholds(before.Rows)
         || Math.Max(_newRows[label], Math.Abs(now.Rows - before.Rows)) >= ChangedPart * before.Rows
         || Math.Abs(now.Usual - before.Usual) >= ChangedPart * before.Usual
         || time.GetElapsedTime(before.At) >= s_lasts;

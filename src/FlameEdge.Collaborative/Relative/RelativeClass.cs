@@ -12,6 +12,9 @@ internal sealed class RelativeClass
     /// <summary>The specialist from the site's own rows; null for none.</summary>
     public RelativeSpecialist? Own { get; set; }
 
+    /// <summary>The specialist that neighbours get; null for none. Unlike <see cref="Own"/>, it knows no class below the floor.</summary>
+    public RelativeSpecialist? Lent { get; set; }
+
     /// <summary>A neighbour's specialist; null for none.</summary>
     public RelativeSpecialist? Borrowed { get; set; }
 

@@ -80,7 +80,7 @@ internal sealed class RelativeSpecialists : IRemembered
     public int RowsOf(int label) => _rows.Count(label);
 
     /// <summary>True if the site's own specialist for a class can be sent.</summary>
-    public bool CanHelp(int label) => _classes[label].Own is { IsProven: true };
+    public bool CanHelp(int label) => _classes[label].Lent is { IsProven: true };
 
     /// <summary>True if a class has enough rows, but they cannot be told from the usual windows.</summary>
     public bool LooksUsual(int label) =>
@@ -216,6 +216,7 @@ internal sealed class RelativeSpecialists : IRemembered
         if (to > 0)
         {
             _classes[to].Own = (_classes[to].Own ?? moved.Own)?.For(_setup.LabelIds[to]);
+            _classes[to].Lent = (_classes[to].Lent ?? moved.Lent)?.For(_setup.LabelIds[to]);
             _classes[to].Borrowed = (_classes[to].Borrowed ?? moved.Borrowed)?.For(_setup.LabelIds[to]);
             _own.Outdate(to);
         }
@@ -316,7 +317,7 @@ internal sealed class RelativeSpecialists : IRemembered
         [
             .. from demand in request.Classes
             let label = Array.IndexOf(_setup.LabelIds, demand.LabelId)
-            let own = label > 0 ? _classes[label].Own : null
+            let own = label > 0 ? _classes[label].Lent : null
             where own is { IsProven: true } && (ulong)own.Rows > demand.Held
             where !revoked.Contains(own.Origin.ModelHash)
             select own,

@@ -80,7 +80,7 @@ internal sealed class FinalScoring(RoleContext context, ISite site, IBatchSource
         {
             var rows = await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken);
             rows.RequireFit(source.SampleShape.Aggregate(1, static (product, size) => product * size), source.Classes.Count);
-            return rows.Count > 0 && (site is not RegionSite || rows.Measured is not null) ? rows : null;
+            return rows.Count > 0 && context.Floor.Names(rows.Count) && (site is not RegionSite || rows.Measured is not null) ? rows : null;
         }
         catch (Exception error) when (error is DatasetException or TopologyException)
         {

@@ -79,7 +79,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             );
         var description = context.Description ?? throw new DatasetException("the sites have not agreed on their data");
         var maker = new RowMaker(description);
-        _site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time);
+        _site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time, context.Floor);
         var classes = _site.Classes;
         _events = new SiteEvents(context, classes.Known);
         _messages = new SiteMessages(context, _site, _site.Setup, _events, null, static (_, _) => Task.CompletedTask, KeepAsync)

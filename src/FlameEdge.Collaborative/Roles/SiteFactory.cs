@@ -52,6 +52,7 @@ internal static class SiteFactory
             SampleShape = source.SampleShape,
             Inputs = (context.Job.Canoe.Inputs ?? (source as StoredBatches)?.Dataset ?? context.Job.Name.Value) + StartOf(model),
             Seed = (source as StoredBatches)?.Seed ?? Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0),
+            Floor = context.Floor,
         };
 
     /// <summary>Returns the packets to send if a share of them is bad; null for an honest site.</summary>

@@ -22,10 +22,10 @@ internal sealed record HeldOutRows(
     /// </summary>
     public static HeldOutRows? Of(ExampleStore examples, int label, int count, PortableRandom random)
     {
-        int[] rest = [.. examples.Classes.Where(other => other != label)];
+        int[] rest = [.. examples.Lendable.Where(other => other != label)];
         var positives = Shuffled(examples.Rows(label), count, random);
         var negatives = Spread(rest.Select(other => Shuffled(examples.Rows(other), int.MaxValue, random)).ToList(), 3 * positives.Count);
-        if (positives.Count < 5 || negatives.Count < 5)
+        if (positives.Count < 5 || negatives.Count < 5 || examples.Floor.Withholds(positives.Count))
         {
             return null;
         }

@@ -24,7 +24,7 @@ internal sealed class OffsetExtractor(ExampleStore examples, ulong[] labelIds, I
     [
         .. ofTarget
             .Select(id => Array.IndexOf(labelIds, id))
-            .Where(label => label >= 0 && examples.Rows(label).Count >= LeastRows)
+            .Where(label => label >= 0 && examples.Rows(label).Count >= Math.Max(LeastRows, examples.Floor.Rows))
             .Take(MeanOffset.MaxClasses),
     ];
 

@@ -2,6 +2,7 @@ using System.IO.Hashing;
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Models;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative;
 
@@ -33,6 +34,12 @@ internal sealed class ExampleStore : IRemembered
 
     /// <summary>A class's sample is drawn from about this many of its latest rows. By default it is drawn from all rows.</summary>
     internal int Among { get; init; } = int.MaxValue;
+
+    /// <summary>Decides which classes are <see cref="Lendable"/>.</summary>
+    internal RowFloor Floor { get; init; }
+
+    /// <summary>The classes from whose rows a packet may be made, in order.</summary>
+    internal IEnumerable<int> Lendable => Classes.Where(label => Floor.Names(_seen[label]));
 
     /// <summary>Number of classes.</summary>
     public int ClassCount => _rows.Length;

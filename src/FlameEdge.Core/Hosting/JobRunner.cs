@@ -314,6 +314,7 @@ internal sealed class JobRunner(JobSetup setup)
             LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
             LoadRowsAsync = _data.LoadAsync,
             Datasets = setup.Datasets,
+            Floor = setup.Floor,
             HasAllData = setup.Workers is null || setup.Workers.Count == setup.Plan.Workers.Count,
             Description = _data.Description,
             Reports = () => _data.Reports,

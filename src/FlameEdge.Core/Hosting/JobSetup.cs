@@ -32,6 +32,9 @@ internal sealed record JobSetup
     /// <summary>Describes datasets and loads them by a common description; null to use only <see cref="LoadAsync"/>.</summary>
     public IDescribedDatasets? Datasets { get; init; }
 
+    /// <inheritdoc cref="RoleContext.Floor"/>
+    internal RowFloor Floor { get; init; }
+
     /// <summary>Durable state of this process.</summary>
     public required IStateStore State { get; init; }
 

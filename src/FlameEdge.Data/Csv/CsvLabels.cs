@@ -190,8 +190,12 @@ internal sealed class CsvLabels
             ],
             LabelKind.Names
         );
-        // The warning may be shown to others, because it contains only class names.
-        labels.Warnings.AddRange(spellings.Warnings.Select(warning => (DataText)$"{warning:shown}"));
+        // A misspelt class often has a single row. The aggregator finds the spellings of larger classes in the reports.
+        labels.Warnings.AddRange(
+            spellings.Warnings.Select(static warning =>
+                DataText.Of(warning, "two classes have nearly the same name; the gateway's log names them.")
+            )
+        );
         return labels;
     }
 
@@ -262,7 +266,7 @@ internal sealed class CsvLabels
         if (source.Classes is null && count > FewClasses && distinct * 2 < count)
         {
             labels.Warnings.Add(
-                $"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; "
+                $"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1:hidden} have rows; "
                     + $"if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands."
             );
         }

@@ -82,7 +82,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     public Dataset Load(DatasetSpec dataset)
     {
         var chosen = Open(dataset);
-        var report = chosen.Report(dataset);
+        var report = OwnNames.Restore(chosen.Report(dataset));
         if (report is { Labels: LabelKind.Names, ClassCount: { } stated, NamedClasses: null } && stated != report.Classes.Count)
         {
             throw SourceFile.Fault(
@@ -150,9 +150,8 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     public Dataset Load(DatasetSpec dataset, Dataset held, DataDescription description)
     {
         var table = HeldRows.Of(held);
-        return KindOf(dataset, description) is "pooled" or "given" && DescribedFigures.Of(description) is { } figures
-            ? DatasetArrays.Of(dataset, table, ChosenRows.Of(dataset, table).Rows, table.ClassCount, figures, description.Measured)
-            : Cut(dataset, table, description.Measured);
+        var figures = KindOf(dataset, description) is "pooled" or "given" ? DescribedFigures.Of(description) : null;
+        return Cut(dataset, table, description.Measured, figures);
     }
 
     /// <summary>Loads a dataset from a table in memory, by a common description if there is one.</summary>
@@ -217,7 +216,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
-        var table = chosen.Table.By(description);
+        var table = chosen.Floored(dataset.Floor, chosen.Table.By(description));
         var rows = chosen.Rows;
         var classCount = description.Count;
         if (!description.PredictsInput && Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
@@ -238,10 +237,17 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     private static string KindOf(DatasetSpec dataset, DataDescription description) =>
         description.KeepsScaleFor(dataset.Standardize.Kind) ? "given" : dataset.Standardize.Kind;
 
-    private Dataset Cut(DatasetSpec dataset, RowTable table, IReadOnlyList<DescribedLabel>? labels = null)
+    private Dataset Cut(
+        DatasetSpec dataset,
+        RowTable table,
+        IReadOnlyList<DescribedLabel>? labels = null,
+        FeatureStatistics? figures = null
+    )
     {
         var chosen = ChosenRows.Of(dataset, table);
-        return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, StatisticsOf(dataset, table, chosen.Learned), labels);
+        table = chosen.Floored(dataset.Floor, table);
+        figures ??= StatisticsOf(dataset, table, chosen.Learned);
+        return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, figures, labels);
     }
 
     private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) =>
@@ -300,37 +306,58 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             ? dataset.Part?.Column
             : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
-        var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
+        var key = $"pooled {features} {partColumn} {dataset.Floor.Rows} {string.Concat(pool.Select(SourceKey.Of))}";
         var cuts = new SignalCuts(partColumn);
         return _sources.Cache.Get(
             key,
             () =>
                 description is null
-                    ? Pool(pool, partColumn)
-                    : Pool([
-                        .. pool.Select(source =>
-                            _sources
-                                .Open(SampleSources.ReadBy(ReadFor(dataset, source), description) with { HasFormerRules = isFormer }, cuts)
-                                .By(description)
-                        ),
-                    ]),
+                    ? Pool(dataset, partColumn)
+                    : Pool(
+                        dataset,
+                        [
+                            .. pool.Select(source =>
+                                _sources.Open(
+                                    SampleSources.ReadBy(ReadFor(dataset, source), description) with
+                                    {
+                                        HasFormerRules = isFormer,
+                                    },
+                                    cuts
+                                )
+                            ),
+                        ],
+                        description
+                    ),
             statistics => 16L * statistics.Mean.Length
         );
     }
 
-    private FeatureStatistics Pool(IReadOnlyList<SourceSpec> pool, string? partColumn)
+    private FeatureStatistics Pool(DatasetSpec dataset, string? partColumn)
     {
-        var tables = pool.Select(source => _sources.OpenReleased(source, partColumn)).ToList();
+        var tables = dataset.Standardize.Pool.Select(source => _sources.OpenReleased(source, partColumn)).ToList();
         return tables.Find(other => other.FeatureCount != tables[0].FeatureCount) is { } odd
             ? throw SourceFile.Fault(
                 odd.Name,
                 $"it has {odd.FeatureCount} features, {tables[0].Name:shown} of the same pool has {tables[0].FeatureCount}; name the features"
             )
-            : Pool(tables);
+            : Pool(dataset, tables, description: null);
     }
 
-    private static FeatureStatistics Pool(List<RowTable> tables) =>
-        FeatureStatistics.Of([.. tables.Select(table => (table, ChosenRows.All(table)))]);
+    // The figures are sent with the model, so the floor applies to each source of the pool.
+    private static FeatureStatistics Pool(DatasetSpec dataset, List<RowTable> tables, DataDescription? description)
+    {
+        (RowTable, int[])[] pool =
+        [
+            .. from table in tables
+            let rows = SmallClasses.Without(dataset, table, ChosenRows.All(table))
+            where dataset.Floor.Names(rows.Length)
+            let view = description is null ? table : table.By(description)
+            select (new ChosenRows(table, rows, rows, []).Floored(dataset.Floor, view), rows),
+        ];
+        return pool.Length > 0
+            ? FeatureStatistics.Of(pool)
+            : throw SmallClasses.Refusal(dataset, "takes its scale from too few rows", "Select more rows for 'standardize'");
+    }
 
     private static FeatureStatistics Given(DatasetSpec dataset, int featureCount)
     {

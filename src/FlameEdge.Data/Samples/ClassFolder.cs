@@ -101,16 +101,20 @@ internal sealed class ClassFolder
     /// <summary>What the folders show, if only these files could be read.</summary>
     public DataConcerns ConcernsOf(IEnumerable<ClassFile> read)
     {
-        string[] lost =
-        [
-            .. _files
-                .Concat(_others.Where(file => RemedyOf(file) is not null))
-                .Select(static file => file.Class)
-                .Except(read.Select(static file => file.Class), StringComparer.Ordinal)
-                .OfType<string>()
-                .Take(DescriptionText.MaxItems),
-        ];
-        return new() { LostClasses = lost.Length > 0 ? lost : null, RepeatsFolders = FolderLevels.Repeat(_files) };
+        var lost = _files
+            .Concat(_others.Where(file => RemedyOf(file) is not null))
+            .Select(static file => file.Class)
+            .OfType<string>()
+            .CountBy(static name => name, StringComparer.Ordinal)
+            .ExceptBy(read.Select(static file => file.Class), static one => one.Key, StringComparer.Ordinal)
+            .Take(DescriptionText.MaxItems)
+            .ToList();
+        return new()
+        {
+            LostClasses = lost.Count > 0 ? [.. lost.Select(static one => one.Key)] : null,
+            LostFiles = [.. lost.Select(static one => one.Value)],
+            RepeatsFolders = FolderLevels.Repeat(_files),
+        };
     }
 
     // A class that only the test folder has is a defect, and the files beside that folder are often the masks of defects.

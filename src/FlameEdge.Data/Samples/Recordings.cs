@@ -111,7 +111,7 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
         {
             throw SourceFile.Fault(
                 file.Path,
-                $"it has {sound.RateHz} samples a second in {sound.Channels} channels, but {first.File.Path:shown} has {first.RateHz} "
+                $"it has {sound.RateHz} samples a second in {sound.Channels} channels, but {first.File.Path} has {first.RateHz} "
                     + $"in {first.Channels}; convert all recordings to one rate and one number of channels"
             );
         }

@@ -148,10 +148,12 @@ internal sealed partial class DataAgreement(
     }
 
     // It is possible that no agent has all files of a pool, so each agent reports the sums of its own files.
-    private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))?.With(
-            report => CanoeClasses.AddTo(report, Job)
-        );
+    private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        var found = await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken);
+        WarnOnce((found?.By(DataRules.Current).Report.FloorNotes ?? []).Select(note => $"{dataset.Id} on {worker.RunsOn}: {note}."));
+        return found?.With(report => CanoeClasses.AddTo(report, Job));
+    }
 
     // The worker's own sums are left out, because they would give it a different scale.
     private async Task DescribeAloneAsync(CancellationToken cancellationToken)
@@ -159,11 +161,14 @@ internal sealed partial class DataAgreement(
         var dataset = worker.Dataset ?? (ChannelOf(FunctionTags.Distribute) is null ? null : Job.Evaluation);
         if (await SurveyAsync(dataset, cancellationToken) is { } report)
         {
-            var merged = BothRules.Merge([report.With(LabelMerge.WithoutSums)], await _store.RulesAsync(cancellationToken));
+            // A model file numbers the classes and categories itself. Otherwise those that the floor withholds must keep their places.
+            var followsFile = await FollowsFileAsync(cancellationToken);
+            var rules = await _store.RulesAsync(cancellationToken);
+            var merged = BothRules.Merge([(followsFile ? report : report.With(OwnNames.Restore)).With(LabelMerge.WithoutSums)], rules);
             var own = DescribedFigures.Without(merged.Description);
-            Description = await FollowsFileAsync(cancellationToken)
+            Description = followsFile
                 ? await ContinueAsync(own, [report], cancellationToken)
-                : await CompleteAsync(own, cancellationToken);
+                : await CompleteAsync(OwnNames.Withhold(own, report.By(rules).Report), cancellationToken);
         }
     }
 

@@ -69,6 +69,9 @@ internal sealed class FairTraining : IDisposable
     /// </summary>
     public FairnessTerms Terms { get; private set; }
 
+    /// <summary>A group with fewer rows adds nothing to the <see cref="Terms"/>.</summary>
+    public RowFloor Floor { get; init; }
+
     /// <summary>The column of the fairness feature in a dataset.</summary>
     /// <exception cref="TopologyException">The dataset does not list its features, or lacks this one.</exception>
     public static int ColumnOf(FairnessSpec spec, DatasetSpec dataset)
@@ -181,6 +184,15 @@ internal sealed class FairTraining : IDisposable
             }
         }
 
-        Terms = FairnessTerms.Of(_spec.Fair, scores, _isPositive, _isInGroup);
+        var terms = FairnessTerms.Of(_spec.Fair, scores, _isPositive, _isInGroup);
+        terms = IsSmall(group: true) ? terms with { A = 0, B = 0 } : terms;
+        Terms = IsSmall(group: false) ? terms with { C = 0, D = 0 } : terms;
+    }
+
+    private bool IsSmall(bool group)
+    {
+        var positives = _isPositive.Where((_, row) => _isInGroup[row] == group).ToList();
+        var sumsPositives = _spec.Fair is FairnessSpec.Opportunity or FairnessSpec.Calibration;
+        return Floor.Withholds(positives.Count) || (sumsPositives && Floor.Withholds(positives.Count(static isPositive => isPositive)));
     }
 }

@@ -24,6 +24,9 @@ internal sealed class FairnessPart(FairTraining training) : TrainerPart
                     FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]),
                     local.Context.Training
                 )
+                {
+                    Floor = local.Context.Floor,
+                }
             ) // A trainer always has a dataset.
             : null;
     }

@@ -47,7 +47,7 @@ internal static class DataDoubts
 
     /// <summary>The warnings about data that the run's first model, or its stored description, does not cover.</summary>
     public static IEnumerable<string> OfStart(RoleContext context) =>
-        context.StartDoubts.Concat(context.Description?.Doubts ?? []).Append(LeftOut(context)).OfType<string>();
+        context.StartDoubts.Concat(context.Description?.Doubts ?? []).Append(LeftOut(context)).Append(Withheld(context)).OfType<string>();
 
     /// <summary>Names the only class of all datasets; null if they have several, or none.</summary>
     public static string? OneClass(DescribedData data) =>
@@ -93,6 +93,16 @@ internal static class DataDoubts
         return KnownData.Listed("the class", unknown) is { } names
             ? $"the rows of {names} were left out, because the run began without it: start a new run to learn it"
             : null;
+    }
+
+    private static string? Withheld(RoleContext context)
+    {
+        var sources = context.Reports().Where(static source => source.Report.Withheld > 0).ToList();
+        var places = sources.Take(MaxNamed).Select(static one => $"{one.Report.Withheld} of '{RetainedForm.Cut(one.From, LongestName)}'");
+        var more = sources.Count > MaxNamed ? $", and {sources.Skip(MaxNamed).Sum(static one => (long)one.Report.Withheld)} of others" : "";
+        return sources.Count == 0
+            ? null
+            : $"gateways have withheld the rows of their small classes ({string.Join(", ", places)}{more}): add rows of these classes";
     }
 
     private static string? Repeated(DescribedData data) =>

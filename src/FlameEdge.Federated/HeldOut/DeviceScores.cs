@@ -19,11 +19,12 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
             ? new(local, new UpdateSender(local.Context, channel), held)
             : null;
 
-    /// <summary>Loads the held-out rows; null if there are none, or if another worker scores the model.</summary>
+    /// <summary>Loads the held-out rows; null if there are too few, or if another worker scores the model.</summary>
     public static async Task<Dataset?> RowsAsync(RoleContext context, CancellationToken cancellationToken) =>
         context is { Worker.Dataset: { } id, Job.Evaluation: null, HasAllData: false }
         && context.Job.Datasets[id] is { HoldOut: > 0 } dataset
         && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held
+        && !context.Floor.Withholds(held.Count)
             ? held
             : null;
 
@@ -71,6 +72,6 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     private EvaluationResult Score(ReadOnlySpan<float> received, Dataset rows, CancellationToken cancellationToken)
     {
         local.Trainer.Load(received[..local.Trainer.Layout.Length]);
-        return local.Trainer.Evaluate(rows, cancellationToken);
+        return local.Trainer.Evaluate(rows, HeldScores.IsSecret(_context.Job) ? default : _context.Floor, cancellationToken);
     }
 }

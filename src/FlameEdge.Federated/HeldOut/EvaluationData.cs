@@ -23,7 +23,7 @@ internal static class EvaluationData
         return dataset with { IsScored = true, HoldOut = plan.Workers.Any(worker => worker.Dataset == id) ? dataset.HoldOut : 0 };
     }
 
-    /// <summary>Loads the rows; null if this process has none. The top worker also reports any warning about the scores.</summary>
+    /// <summary>Loads the rows; null if this process has too few. The top worker also reports any warning about the scores.</summary>
     public static async Task<Dataset?> LoadAsync(RoleContext context, CancellationToken cancellationToken)
     {
         if (context.Job.Model is { ScoresItself: true })
@@ -38,7 +38,7 @@ internal static class EvaluationData
 
         if (SpecOf(context.Plan) is { } named)
         {
-            return await context.LoadRowsAsync(named, cancellationToken);
+            return Enough(await context.LoadRowsAsync(named, cancellationToken));
         }
 
         List<Dataset> held = [];
@@ -47,7 +47,9 @@ internal static class EvaluationData
             held.Add(await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken));
         }
 
-        return JoinedRows.Of(held);
+        return Enough(JoinedRows.Of(held));
+
+        Dataset? Enough(Dataset? rows) => context.Floor.Withholds(rows?.Count ?? 0) ? null : rows;
     }
 
     /// <summary>

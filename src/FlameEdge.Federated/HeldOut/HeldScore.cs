@@ -15,7 +15,7 @@ namespace FlameEdge.Federated.HeldOut;
 /// <param name="Rows">Rows scored.</param>
 /// <param name="Right">Rows whose class was right.</param>
 /// <param name="Loss">Sum of the rows' losses, in nats; null if it is not finite.</param>
-/// <param name="Matrix">The confusion matrix; null if the engine does not compute one.</param>
+/// <param name="Matrix">The confusion matrix; null if the engine does not compute one. It may leave out small classes.</param>
 internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss, ConfusionMatrix? Matrix)
 {
     private const string Step = "score";
@@ -104,7 +104,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                 && score.Right <= score.Rows
                 && score.NonFiniteRows <= score.Rows
                 && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)
-                && (score.Matrix is null || score.Matrix.Rows == score.Rows)
+                && (score.Matrix is null || score.Matrix.Rows <= score.Rows)
                 && (
                     score.Numbers is null
                     || (score.Numbers.Count <= LabelSpec.MaxCount && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))

@@ -86,7 +86,7 @@ internal sealed class ScoringAggregator : IRole
                 _context.Training.Threads,
                 () =>
                     SiteScores.AddTo(
-                        round.With(file.Evaluate(rows, cancellationToken), _context.Description),
+                        round.With(file.Evaluate(rows, _context.Floor, cancellationToken), _context.Description),
                         file,
                         rows,
                         cancellationToken

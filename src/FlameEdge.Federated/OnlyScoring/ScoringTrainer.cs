@@ -30,7 +30,7 @@ internal sealed class ScoringTrainer(RoleContext context, ModelSpec model) : IRo
             _layout = opened.Layout;
             _score = await context.Compute.RunAsync(
                 context.Training.Threads,
-                () => opened.Evaluate(rows, cancellationToken),
+                () => opened.Evaluate(rows, context.Floor, cancellationToken),
                 cancellationToken
             );
         }

@@ -163,7 +163,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
             Trainer.Load(next.Values);
             var score = await _context.Compute.RunAsync(
                 _context.Training.Threads,
-                () => Trainer.Evaluate(_evaluation, cancellationToken),
+                () => Trainer.Evaluate(_evaluation, _context.Floor, cancellationToken),
                 cancellationToken
             );
             result = result.With(score, _context.Description) with { Start = _start.Score };

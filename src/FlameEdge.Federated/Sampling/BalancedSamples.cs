@@ -44,6 +44,9 @@ internal sealed class BalancedSamples : IDisposable
         State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _speedState)];
     }
 
+    /// <summary>A client trains on at least these rows, however short the time is.</summary>
+    public RowFloor Floor { get; init; }
+
     /// <summary>The vectors that a client keeps between rounds.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
@@ -125,7 +128,7 @@ internal sealed class BalancedSamples : IDisposable
         return left is not { } deadline || _secondsPerRow <= 0
             ? _data.Count
             : Math.Max(
-                Math.Min(_data.Count, _training.BatchSize ?? 1),
+                Math.Min(_data.Count, Math.Max(Floor.Rows, _training.BatchSize ?? 1)),
                 FedBalancerSampler.Trainable(
                     deadline,
                     TimeSpan.FromSeconds(known < 0 ? _speedState[OnTheWay] : known),

@@ -15,7 +15,7 @@ internal sealed class SamplerPart(LocalModel local, BalancedSamples samples) : T
     /// <summary>Creates the part; null if the job has no sampler.</summary>
     public static SamplerPart? For(LocalModel local) =>
         local.Context.Job.Sampler is { } spec
-            ? new(local, new BalancedSamples(spec, local.Trainer, local.Rows, local.Context.Training))
+            ? new(local, new BalancedSamples(spec, local.Trainer, local.Rows, local.Context.Training) { Floor = local.Context.Floor })
             : null;
 
     /// <summary>Reads the update's transfer time from a verdict.</summary>

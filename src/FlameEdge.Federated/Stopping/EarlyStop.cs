@@ -87,7 +87,8 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
         }
 
         // Without rows of a class, the lowest loss would be that of a model that has not learned the class yet.
-        if (round.Matrix?.Classes.FirstOrDefault(static one => one.Rows == 0) is not { } unseen)
+        // Rows that count only in the totals are of small classes.
+        if (round.Matrix?.Classes.FirstOrDefault(static one => one.Rows == 0) is not { } unseen || round.Matrix.Rows < round.EvaluationRows)
         {
             _state = _state.After(round, isStored ? _newestBlob : null, Patience);
         }

@@ -63,6 +63,17 @@ internal sealed class LocalModel : IDisposable
             ?? throw new TopologyException(
                 $"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'"
             );
+        if (
+            !model.HasOwnLoop
+            && context.Training is { Steps: { } steps, BatchSize: { } batch }
+            && context.Floor.Withholds((long)steps * batch)
+        )
+        {
+            throw new TopologyException(
+                $"a round learns from training.steps × batchSize = {steps * batch} rows, and {context.Floor.Rule}. Raise one of the two"
+            );
+        }
+
         return model.HasOwnLoop
             ? await WithLoopAsync(context, model, cancellationToken)
             : new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));

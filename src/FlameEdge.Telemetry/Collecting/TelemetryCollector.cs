@@ -291,7 +291,8 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
                 isInOrder: dataset.HoldOut > 0,
                 cancellationToken
             );
-            if (rows.Count >= source.Settings.Reservoir.Least)
+            var least = Math.Max(source.Settings.Reservoir.Least, dataset.Floor.Rows);
+            if (rows.Count >= least)
             {
                 return (settings, rows);
             }
@@ -299,7 +300,7 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
             if (time.GetElapsedTime(began) >= patience)
             {
                 throw new DatasetException(
-                    $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; "
+                    $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {least}; "
                         + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
                 );
             }

@@ -52,8 +52,7 @@ internal static class TelemetryReports
                 ),
                 Ahead = NumberLabelRules.Of(settings)?.Ahead?.TotalSeconds,
             };
-        report = report.For(dataset.Predicts);
-        return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
+        return FlooredReport.Of(report.For(dataset.Predicts), dataset, chosen);
 
         string NameOf(string column) => composes ? ComposedText.Of(column) : column;
     }

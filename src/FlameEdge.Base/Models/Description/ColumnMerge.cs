@@ -13,7 +13,16 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
     {
         if (reports.FirstOrDefault(report => report.Report.HasNamedFeatures) is { } named)
         {
-            return new([.. named.Report.Columns.Select(column => WithAllValues(column, reports))], []);
+            var all = named.Report.Columns.Select(column => WithAllValues(column, reports)).ToLookup(static column => column.Width > 0);
+            return new(
+                [.. all[true]],
+                [
+                    .. all[false]
+                        .Select(static one =>
+                            $"column '{one.Column}' is not learned from: no gateway has enough rows of any of its texts."
+                        ),
+                ]
+            );
         }
 
         // The job defines the older values of the label and the calendar, independently of the files' columns.

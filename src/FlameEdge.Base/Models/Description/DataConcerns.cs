@@ -9,6 +9,9 @@ internal sealed record DataConcerns
     /// <summary>The class folders of which no file could be read; null for none.</summary>
     public IReadOnlyList<string>? LostClasses { get; init; }
 
+    /// <summary>The number of files of each of <see cref="LostClasses"/>. It is not sent.</summary>
+    internal IReadOnlyList<int> LostFiles { get; init; } = [];
+
     /// <summary>True if all class folders have the same subfolders, which may be the real classes.</summary>
     public bool RepeatsFolders { get; init; }
 }

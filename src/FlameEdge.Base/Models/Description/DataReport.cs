@@ -135,6 +135,21 @@ public sealed record DataReport
     [JsonInclude]
     internal DataConcerns? Concerns { get; init; }
 
+    /// <summary>The rows that the gateway's <see cref="RowFloor"/> has left out, because their classes are small.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int Withheld { get; init; }
+
+    /// <summary>What the floor withholds, one line each, for the worker's warnings.</summary>
+    internal IReadOnlyList<string> FloorNotes
+    {
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>The names before the floor; null without a floor.</summary>
+    internal OwnNames? AllNames { get; init; }
+
     /// <summary>The warnings without quotes from the file.</summary>
     internal IReadOnlyList<string> WarningsForOthers
     {

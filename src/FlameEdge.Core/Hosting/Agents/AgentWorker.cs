@@ -382,16 +382,24 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         var data = started.Data!; // The data are set together with the plan, so they are not null.
         var readable = Readable(plan, data);
         var shared = _faults = new DataFaults(data, readable.Job.Model?.Path, _logger);
+        var floor = _core.Setup.Floor;
         return new JobSetup
         {
             Plan = readable,
             Workers = [Id],
             Roles = _core.Setup.Roles,
             Engines = _core.Setup.Engines,
-            LoadAsync = (spec, token) => shared.GuardAsync(() => ofCode.LoadAsync(data.Resolve(spec), _core.Setup.LoadAsync, token)),
+            LoadAsync = (spec, token) =>
+                shared.GuardAsync(() => ofCode.LoadAsync(data.Resolve(spec) with { Floor = floor }, _core.Setup.LoadAsync, token)),
             Datasets = _core.Setup.Datasets is { } datasets
-                ? new DeviceDatasets(datasets, ofCode, data, shared, _job.Warnings) { Lacks = LacksData }
+                ? new DeviceDatasets(datasets, ofCode, data, shared, _job.Warnings)
+                {
+                    Lacks = LacksData,
+                    Floor = floor,
+                    IsSite = ProgramOf(plan) == Programs.Site,
+                }
                 : null,
+            Floor = floor,
             Lacks = Lacks,
             LearnedAsync = LearnedAsync,
             Knows = known => SetReport(_report with { Known = known }),
@@ -409,6 +417,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Loggers = log,
         };
     }
+
+    private string? ProgramOf(JobPlan plan) => plan.Job.Graph.Roles.FirstOrDefault(role => role.Name == plan.Find(Id)?.Role)?.Program;
 
     private LastingState? LastingOf(JobPlan plan, DataAccess data) =>
         plan.Find(Id)?.Dataset is { } id && plan.Job.Datasets.TryGetValue(id, out var dataset)

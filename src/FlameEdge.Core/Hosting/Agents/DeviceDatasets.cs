@@ -20,6 +20,12 @@ internal sealed class DeviceDatasets(
     /// </summary>
     public Action<string?> Lacks { get; init; } = static _ => { };
 
+    /// <summary>The agent's floor, which applies to all that is read here.</summary>
+    public RowFloor Floor { get; init; }
+
+    /// <summary>True for a Canoe site, which also learns its small classes.</summary>
+    public bool IsSite { get; init; }
+
     /// <inheritdoc/>
     public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) =>
         Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
@@ -41,7 +47,7 @@ internal sealed class DeviceDatasets(
         faults.GuardAsync(async () =>
         {
             var own = access.Resolve(dataset);
-            var survey = ofCode.Or(datasets, own).SurveyAsync(own, cancellationToken);
+            var survey = ofCode.Or(datasets, own).SurveyAsync(own with { Floor = Floor }, cancellationToken);
             if (own.IsLive && !survey.IsCompleted)
             {
                 Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
@@ -63,13 +69,21 @@ internal sealed class DeviceDatasets(
         faults.GuardAsync(async () =>
         {
             var own = access.Resolve(dataset);
-            return Shared(await ofCode.Or(datasets, own).LoadAsync(own, description, cancellationToken));
+            var floored = own with { Floor = Floor, KeepsSmallClasses = IsSite };
+            return Shared(await ofCode.Or(datasets, own).LoadAsync(floored, description, cancellationToken));
         });
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
         faults.GuardAsync(() =>
-            datasets.CompleteAsync(dataset.Source is null ? dataset : access.Resolve(dataset), description, cancellationToken)
+            datasets.CompleteAsync(
+                (dataset.Source is null ? dataset : access.Resolve(dataset)) with
+                {
+                    Floor = Floor,
+                },
+                description,
+                cancellationToken
+            )
         );
 
     private DataReport Shared(DataReport report) =>

@@ -109,6 +109,9 @@ internal sealed record FleetAgentSetup
     /// <summary>Returns an observer that stores a trainer's personal model or a site's model, or null to store none.</summary>
     internal Func<JobPlan, WorkerPlan, IJobObserver?> PersonalResultsOf { get; init; } = static (_, _) => null;
 
+    /// <summary>The fewest rows that a message for a job may rest on.</summary>
+    internal RowFloor Floor { get; init; } = RowFloor.Usual;
+
     /// <summary>What the agent gives to own loops.</summary>
     internal AgentLoops Loops { get; init; } = new();
 

@@ -27,7 +27,12 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
         Dataset? held = null;
         if (spec.HoldOut > 0)
         {
-            (local.Rows, held) = RowSplit.Of(local.Rows, spec.HoldOut, Seeds.Derive(context.Job.Seed, $"{context.Worker.Id}#held-out", 0));
+            (local.Rows, held) = RowSplit.Of(
+                local.Rows,
+                spec.HoldOut,
+                Seeds.Derive(context.Job.Seed, $"{context.Worker.Id}#held-out", 0),
+                context.Floor
+            );
         }
 
         return new(

@@ -2,13 +2,14 @@ using System.IO.Enumeration;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
 /// <summary>
-/// The restrictions that the owner of a gateway sets. A policy can only restrict. Names are patterns with <c>*</c>. A missing key allows
-/// everything, and an unknown key is rejected.
+/// The restrictions that the owner of a gateway sets. Names are patterns with <c>*</c>. A missing key allows everything, except for
+/// <see cref="LeastRows"/>. An unknown key is rejected.
 /// </summary>
 internal sealed record AgentPolicy
 {
@@ -38,6 +39,9 @@ internal sealed record AgentPolicy
 
     /// <summary><c>false</c> refuses the command <c>history</c>, which sends a watched device's windows through the broker.</summary>
     public bool? History { get; init; }
+
+    /// <summary>The fewest rows that a message for a job may rest on. Smaller datasets, classes and categories are withheld.</summary>
+    public int LeastRows { get; init; } = RowFloor.Usual.Rows;
 
     /// <summary>The rules for which senders count as controllers and operators.</summary>
     [JsonIgnore]

@@ -18,6 +18,7 @@ internal static class PolicyReader
         "most",
         "configKeys",
         "history",
+        "leastRows",
     ];
 
     private static readonly string[] s_limits =
@@ -48,6 +49,7 @@ internal static class PolicyReader
             Most = fields.Value("most")?.Mapping(s_limits, """a mapping such as { "threads": 2 }""") is { } most ? LimitsOf(most) : new(),
             ConfigKeys = fields.Value("configKeys")?.Texts("""["labels.*"]"""),
             History = fields.Value("history")?.Flag(),
+            LeastRows = fields.Whole("leastRows", 1) ?? RowFloor.Usual.Rows,
         };
         if (policy.RequireSigned && (policy.Controllers is null || policy.Operators is null))
         {

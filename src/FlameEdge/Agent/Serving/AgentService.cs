@@ -171,7 +171,12 @@ internal sealed partial class AgentService(
         FleetAgent? agent = null;
         var sources = new GateSources { StateFolder = local.Settings.State, Running = () => agent?.Running ?? [] };
         var gates = new AgentGates(policy, budget, sources, time);
-        agent = run.Join(gates, facts => SetupOf(facts, rules, session, state, run.Datasets, gates, budget, isStopWanted));
+        agent = run.Join(gates, facts =>
+            SetupOf(facts, rules, session, state, run.Datasets, gates, budget, isStopWanted) with
+            {
+                Floor = new(policy.LeastRows),
+            }
+        );
         var watch = new ProgressWatch(
             notifier,
             () => TimeSpan.FromTicks(Math.Max(agent.SinceTurn.Ticks, run.Datasets.Stalled.Ticks)),
