@@ -22,6 +22,13 @@ public sealed class PolicyReaderTests : IDisposable
     }
 
     [Fact]
+    public void The_floor_is_five_rows_unless_the_policy_names_another()
+    {
+        Assert.Equal([5, 5, 1], [new AgentPolicy().LeastRows, Read("{}").LeastRows, Read("""{ "leastRows": 1 }""").LeastRows]);
+        Assert.Throws<TopologyException>(() => Read("""{ "leastRows": 0 }"""));
+    }
+
+    [Fact]
     public void Each_limit_is_read()
     {
         foreach (var limit in typeof(AgentLimits).GetProperties())

@@ -22,13 +22,13 @@ internal sealed class TestSite
     /// <param name="number">Chooses its name and its machine.</param>
     /// <param name="settings">More keys of the job's section <c>canoe</c>, each behind a comma.</param>
     /// <param name="time">The clock.</param>
-    public TestSite(int number, string settings = "", FakeTimeProvider? time = null, string[]? fields = null)
+    public TestSite(int number, string settings = "", FakeTimeProvider? time = null, string[]? fields = null, RowFloor floor = default)
     {
         var description = fields is null ? Description : Description with { Features = [.. fields.Select(FeatureOf)] };
         Time = time ?? new();
         Machine = new(number);
         Job = JobOf(settings);
-        Site = SharedSite.Of(Job, $"site_{number}", description, 0, Time);
+        Site = SharedSite.Of(Job, $"site_{number}", description, 0, Time, floor);
         Rows = new("plant", new RowMaker(description), Site, Time) { AgentOf = static worker => worker.Replace("site_", "box-") };
         Rows.Begin(new([.. description.Features.Select(static feature => feature.Column)], string.Empty));
     }
