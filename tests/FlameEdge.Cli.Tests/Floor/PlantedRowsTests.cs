@@ -67,7 +67,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
     [Theory]
     [MemberData(nameof(Kinds))]
     public Task No_message_has_a_name_or_value_of_fewer_than_five_rows(string kind) =>
-        Gen.Select(Gen.Int[1, 4], Gen.ULong, Gen.OneOfConst("0%", "20%", "60%"))
+        Gen.Select(Gen.Int[1, 4], Gen.ULong, Gen.Int[0, 3].Select(static fifths => $"{20 * fifths}%"))
             .Seeded()
             .SampleAsync(
                 async (rows, seed, holdOut) =>

@@ -11,6 +11,7 @@ using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Models;
 using FlameEdge.Testing.Samples;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
@@ -35,7 +36,7 @@ public sealed class RowFloorTests : TemporaryFiles
     // All later messages are made of the report and the loaded rows.
     [Fact]
     public void The_report_and_the_rows_do_not_depend_on_what_fewer_than_five_rows_hold() =>
-        Gen.Select(Gen.Int[1, 4], Gen.Int[5, 30], Gen.OneOfConst(0, 0.2, 0.5, 0.9))
+        Gen.Select(Gen.Int[1, 4], Gen.Int[5, 30], Gen.Int[0, 9].Select(static tenths => tenths / 10.0))
             .Seeded()
             .Sample(
                 (few, many, holdOut) =>

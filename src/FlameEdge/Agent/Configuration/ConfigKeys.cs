@@ -223,7 +223,7 @@ internal static class ConfigKeys
         {
             IsRemote = true,
         },
-        new("policy", "none", "policy file of the gateway's owner, which can only restrict", (value, to) => to.Policy = File(value)),
+        new("policy", "none", "policy file of the gateway's owner, which no message can change", (value, to) => to.Policy = File(value)),
     ];
 
     /// <summary>The key that matches a path, or null if there is none.</summary>
