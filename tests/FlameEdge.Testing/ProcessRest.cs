@@ -6,17 +6,14 @@ namespace FlameEdge.Testing;
 /// <summary>Waits until nothing works. Only then may a test clock advance by itself.</summary>
 internal static class ProcessRest
 {
-    // Threads are read one after the other, so one look can miss work that moves between them.
-    private const int CalmLooks = 3;
-
     // Most work ends within microseconds. For longer work the clock sleeps, and leaves the processor to others.
     private const int YieldsBeforeSleep = 100;
 
     /// <summary>True if the running test has the process for itself.</summary>
     public static bool IsTestAlone => TestContext.Current.TestCollection?.TestCollectionDisplayName == VirtualClock.Alone;
 
-    /// <summary>Waits until the thread pool has no work and <paramref name="isDone"/> holds.</summary>
-    public static void Wait(TestClock clock, Func<bool> isDone)
+    /// <summary>Waits until all counted work is done, and no packet is on its way.</summary>
+    public static void Wait(TestClock clock)
     {
         Assert.True(
             IsTestAlone,
@@ -24,21 +21,13 @@ internal static class ProcessRest
         );
         var began = Stopwatch.GetTimestamp();
         var pause = default(SpinWait);
-        for (var calm = 0; calm < CalmLooks; )
+        while (!CountedWork.IsDone(SocketThreads.AreAsleep))
         {
-            var completed = ThreadPool.CompletedWorkItemCount;
-            if (ProcessThreads.IsPoolIdle() && isDone() && ProcessThreads.IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)
-            {
-                calm++;
-                continue;
-            }
-
             if (Stopwatch.GetElapsedTime(began) > Eventually.Limit)
             {
-                Assert.Fail($"The process does not come to rest at {clock.Elapsed} on the test's clock.");
+                Assert.Fail($"A thread still works at {clock.Elapsed} on the test's clock. Block a trainer only with Compute or Hang.");
             }
 
-            calm = 0;
             pause.SpinOnce(YieldsBeforeSleep);
         }
     }

@@ -1,16 +1,23 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Time.Testing;
-using Xunit;
 
 namespace FlameEdge.Testing;
 
 /// <summary>A fake clock that knows its timers. With a real broker or disk, a test advances it after an event that it has seen.</summary>
-/// <param name="start">What it shows first; by default noon of 1 January 2026.</param>
-public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ?? new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero))
+public class TestClock : FakeTimeProvider
 {
     private readonly ConcurrentDictionary<WatchedTimer, Setting> _timers = new();
-    private readonly SemaphoreSlim _timerSet = new(0);
+
+    /// <param name="start">What it shows first; by default noon of 1 January 2026.</param>
+    public TestClock(DateTimeOffset? start = null)
+        : base(start ?? new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero))
+    {
+        if (ProcessRest.IsTestAlone)
+        {
+            CountedWork.Begin();
+        }
+    }
 
     /// <summary>The time since its start.</summary>
     public TimeSpan Elapsed => GetUtcNow() - Start;
@@ -22,17 +29,6 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
     /// <remarks>A due timer may not have fired yet: the fake clock leaves that to any thread that is just setting a timer.</remarks>
     public bool HasTimerOf(TimeSpan length) =>
         _timers.Values.Any(timer => timer.IsArmed && timer.Length == length && timer.Due > GetUtcNow());
-
-    /// <summary>Blocks until at least so many timers are set, and returns true, so that it can serve as a condition.</summary>
-    public bool WaitForTimers(int count)
-    {
-        while (_timers.Count < count)
-        {
-            Assert.True(_timerSet.Wait(Eventually.Limit), $"Only {_timers.Count} of {count} timers are set at {Elapsed}.");
-        }
-
-        return true;
-    }
 
     /// <summary>
     /// Waits for a condition, and meanwhile ends each pause of at most <paramref name="longest"/>. Without such a pause the clock
@@ -47,7 +43,7 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
 
         bool Step()
         {
-            ProcessRest.Wait(this, ProcessThreads.AreOthersAsleep);
+            ProcessRest.Wait(this);
             if (until())
             {
                 return true;
@@ -109,7 +105,6 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
 
             var setting = new Setting(_clock.GetUtcNow() + dueTime, dueTime, period);
             _clock._timers[this] = setting;
-            _clock._timerSet.Release();
             var isChanged = _inner.Change(dueTime, period);
 
             // A test may have advanced the clock meanwhile. The timer is then due later, and a skip to the earlier time would not fire it.

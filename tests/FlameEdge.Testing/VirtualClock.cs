@@ -5,7 +5,8 @@ namespace FlameEdge.Testing;
 
 /// <summary>A clock that advances only while no thread of the process works, so a slow machine misses no deadline.</summary>
 /// <remarks>
-/// It also waits for the servers that the test has started, but it cannot see other processes.
+/// It counts that work, so a thread that sleeps or waits for a lock holds it too. In the group "broker" it also waits for packets on
+/// loopback and for the servers that the test has started. It cannot see other processes.
 /// It needs the process for itself: its tests are in the collection <see cref="Alone"/>.
 /// The option <c>-longRunning</c> of xunit keeps the process busy, so this clock does not advance with it.
 /// </remarks>
@@ -91,15 +92,18 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
     public void Compute(TimeSpan time, CancellationToken cancellationToken)
     {
         using var over = new CancellationTokenSource(time, this);
-        WaitHandle.WaitAny([over.Token.WaitHandle, cancellationToken.WaitHandle]);
+        CountedWork.Park(over.Token, cancellationToken);
+    }
+
+    /// <summary>Blocks a trainer's thread until its training is cancelled, and then throws. Time passes meanwhile.</summary>
+    public static void Hang(CancellationToken cancellationToken)
+    {
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+        CountedWork.Park(limit.Token, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        Assert.Fail("The training was never cancelled.");
     }
 
     /// <summary>Waits until no thread works.</summary>
-    public void Settle() => SettlePool(ProcessThreads.AreOthersAsleep);
-
-    /// <summary>
-    /// Waits until the thread pool has no work and <paramref name="isDone"/> holds. This is fast enough for simulated months.
-    /// Trainers compute on threads of their own, which the condition must cover.
-    /// </summary>
-    public void SettlePool(Func<bool> isDone) => ProcessRest.Wait(this, isDone);
+    public void Settle() => ProcessRest.Wait(this);
 }

@@ -30,8 +30,7 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
                 }
             }
 
-            var creation = UsesPool ? TaskCreationOptions.None : TaskCreationOptions.LongRunning;
-            return await Task.Factory.StartNew(work, cancellationToken, creation, TaskScheduler.Default);
+            return await (UsesPool ? Task.Run(work, cancellationToken) : OwnThread.RunAsync(work, cancellationToken));
         }
         finally
         {

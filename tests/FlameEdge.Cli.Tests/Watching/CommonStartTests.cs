@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Cli.Tests.Watching;
 
 /// <summary>Three gateways without jobs start together, as after a power cut.</summary>
+[Trait("group", "broker")]
 [Trait("group", "all")]
 [Collection(VirtualClock.Alone)]
 public sealed class CommonStartTests

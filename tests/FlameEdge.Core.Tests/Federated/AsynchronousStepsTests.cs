@@ -172,8 +172,7 @@ public class AsynchronousStepsTests
     {
         if (isTheOne)
         {
-            token.WaitHandle.WaitOne(TimeSpan.FromSeconds(60));
-            token.ThrowIfCancellationRequested();
+            VirtualClock.Hang(token);
         }
     }
 }

@@ -234,8 +234,7 @@ public class AsynchronousTreeTests
     {
         if (isTheOne)
         {
-            token.WaitHandle.WaitOne(TimeSpan.FromSeconds(60));
-            token.ThrowIfCancellationRequested();
+            VirtualClock.Hang(token);
         }
     }
 }

@@ -340,8 +340,7 @@ public class RingJobTests
     {
         if (isVictim)
         {
-            token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30));
-            token.ThrowIfCancellationRequested();
+            VirtualClock.Hang(token);
         }
     }
 

@@ -51,8 +51,7 @@ public class SecureJobTests
         {
             if (data is "d-2" or "d-5" or "d-8")
             {
-                token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30));
-                token.ThrowIfCancellationRequested();
+                VirtualClock.Hang(token);
             }
         }
 
@@ -75,7 +74,7 @@ public class SecureJobTests
             {
                 if (data is "d-0" or "d-1")
                 {
-                    token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20));
+                    VirtualClock.Hang(token);
                 }
             },
         };

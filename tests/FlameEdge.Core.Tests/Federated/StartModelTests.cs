@@ -119,7 +119,7 @@ public class StartModelTests
         var files = Files(["ok", "worn"], ["hot", "ok"]);
         var state = new MemoryStateStore();
         var vain = TestJobs.Flat(2, s_plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, s_plan.Job.Training);
-        var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
+        var broken = new SoftmaxEngine { OnTrain = (_, token) => VirtualClock.Hang(token) };
 
         await Assert.ThrowsAsync<JobFailedException>(() =>
             new InMemoryJob(vain)

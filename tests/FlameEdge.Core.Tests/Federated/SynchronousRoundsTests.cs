@@ -298,8 +298,7 @@ public class SynchronousRoundsTests
     {
         if (isTheOne)
         {
-            token.WaitHandle.WaitOne(TimeSpan.FromSeconds(60));
-            token.ThrowIfCancellationRequested();
+            VirtualClock.Hang(token);
         }
     }
 }

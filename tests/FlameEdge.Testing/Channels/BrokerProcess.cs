@@ -36,7 +36,7 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
         start.WorkingDirectory = folder;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
         _process = Process.Start(start) ?? throw new InvalidOperationException($"{start.FileName} did not start");
-        ProcessThreads.IncludeServer(_process.Id);
+        SocketThreads.IncludeServer(_process.Id);
         _process.OutputDataReceived += static (_, _) => { };
         _process.ErrorDataReceived += static (_, _) => { };
         _process.BeginOutputReadLine();

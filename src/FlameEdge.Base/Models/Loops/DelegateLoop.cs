@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Parameters;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Models.Loops;
 
@@ -17,8 +18,7 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
     private OwnTrainer Trainer => _trainer ?? throw new InvalidOperationException("The loop has not started.");
 
     // Reading the user's data may take minutes, so it gets a thread of its own.
-    public Task StartAsync(CancellationToken cancellationToken) =>
-        Task.Factory.StartNew(Start, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    public Task StartAsync(CancellationToken cancellationToken) => OwnThread.RunAsync(Start, cancellationToken);
 
     public Task SaveAsync(Stream target, CancellationToken cancellationToken)
     {

@@ -170,7 +170,7 @@ internal sealed class SimulatedYear : IAsyncDisposable
         var member = new Member(number, day, plan, machine, new RunningWorker(this, plan, machine));
         _members.Add(member);
         member.Worker.Start();
-        Settle();
+        Clock.Settle();
     }
 
     private async Task LeaveAsync(Member member)
@@ -187,7 +187,7 @@ internal sealed class SimulatedYear : IAsyncDisposable
         for (var window = 0; window < Machine.Day; window++)
         {
             Clock.Advance(Step);
-            Settle();
+            Clock.Settle();
             foreach (var member in _members)
             {
                 member.Machine.Show();
@@ -220,9 +220,6 @@ internal sealed class SimulatedYear : IAsyncDisposable
             Cards = Math.Max(now.Cards, Months[month].Cards),
         };
     }
-
-    // Sites compute on threads of their own. A worker is done when it has set its timer and waits for news.
-    private void Settle() => Clock.SettlePool(() => Clock.WaitForTimers(_members.Count + 1));
 
     private sealed record Member(int Number, int Since, WorkerPlan Plan, WatchedMachine Machine, RunningWorker Worker)
     {

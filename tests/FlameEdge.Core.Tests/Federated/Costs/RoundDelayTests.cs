@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
@@ -60,6 +61,28 @@ public sealed class RoundDelayTests
         var end = await UnevenJobs.RunAsync(plan, 1, 1, 1, 100);
 
         Assert.Equal(new WorkerDelay("trainer_3", 2, 18) { Dataset = "d-3" }, Assert.Single(end.Delays!));
+    }
+
+    [Theory]
+    [InlineData("flat")]
+    [InlineData("tree")]
+    [InlineData("ring")]
+    [InlineData("hybrid")]
+    [SuppressMessage("ApiDesign", "RS0030", Justification = "The sleep is what a busy machine does to a thread.")]
+    public async Task A_trainer_whose_thread_pauses_after_its_training_has_cost_no_time(string graph)
+    {
+        var clock = new VirtualClock();
+        var engine = new SoftmaxEngine
+        {
+            OnTrain = (_, token) => clock.Compute(TimeSpan.FromSeconds(1), token),
+            OnTrained = static (data, _) => Thread.Sleep(data == "d-0" ? 5 : 0),
+        };
+        var plan = UnevenJobs.Plan(graph, new() { Count = 3, Deadline = TimeSpan.FromSeconds(10) });
+
+        var end = (await new InMemoryJob(plan) { Engine = engine }.RunAsync(clock)).End!;
+
+        Assert.Null(end.Delays);
+        Assert.Equal([1, 2, 3], end.Rounds.Select(static round => round.ElapsedSeconds));
     }
 
     [Fact]

@@ -1,16 +1,23 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Xunit;
 using ThreadState = System.Diagnostics.ThreadState;
 
 namespace FlameEdge.Testing;
 
-/// <summary>Finds out whether other threads of this process work, or those of its servers.</summary>
-public static class ProcessThreads
+/// <summary>Finds work that cannot be counted: a packet on its way to the pool, and the work of a server in another process.</summary>
+/// <remarks>It reads the states of threads. On loopback, a sender wakes the receiver before it sleeps.</remarks>
+internal static class SocketThreads
 {
+    // Threads are read one after the other, so one look can miss a packet that moves between them.
+    private const int Looks = 3;
+
     private static readonly ConcurrentDictionary<int, ThreadStates> s_servers = new();
     private static readonly ThreadStates s_own = new(Environment.ProcessId);
 
-    /// <summary>Makes test clocks wait for a server until it ends. On loopback, a sender wakes the receiver before it sleeps.</summary>
+    private static bool HasTestSockets => TestContext.Current.TestCase?.Traits.GetValueOrDefault("group")?.Contains("broker") == true;
+
+    /// <summary>Makes test clocks wait for a server until it ends.</summary>
     public static void IncludeServer(int processId)
     {
         if (ProcessRest.IsTestAlone)
@@ -19,16 +26,10 @@ public static class ProcessThreads
         }
     }
 
-    /// <summary>True if the pool has no work but that of the caller.</summary>
-    public static bool IsPoolIdle()
-    {
-        ThreadPool.GetMaxThreads(out var all, out _);
-        ThreadPool.GetAvailableThreads(out var free, out _);
-        return ThreadPool.PendingWorkItemCount == 0 && all - free <= (Thread.CurrentThread.IsThreadPoolThread ? 1 : 0);
-    }
+    /// <summary>True if only the caller runs. A test outside the group "broker" has no sockets, and reads no states.</summary>
+    public static bool AreAsleep() => !HasTestSockets || Enumerable.Range(0, Looks).All(static _ => AreOthersAsleep());
 
-    /// <summary>True if only the caller runs. A thread that is paused, or waits for a processor or the disk, counts as running.</summary>
-    public static bool AreOthersAsleep()
+    private static bool AreOthersAsleep()
     {
         if (OperatingSystem.IsLinux())
         {
