@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -27,8 +28,7 @@ internal static class UnknownClasses
         var classes =
             description.Labels == LabelKind.Numbers
                 ? $"0 to {count - 1}"
-                : string.Join(", ", description.Classes.Take(12).Select(name => FaultText.Short(name)))
-                    + (description.Classes.Count > 12 ? ", …" : string.Empty);
+                : ShortList.Of(description.Classes.Select(name => FaultText.Short(name)), most: 12);
         var unknown = rows.Where(row => !IsKnown(row)).GroupBy(row => own.Labels[row]).OrderBy(group => group.Key).ToList();
         if (report is null)
         {

@@ -19,9 +19,7 @@ public static class FrozenTensors
             var named = names.Where(name => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false)).ToList();
             if (named.Count == 0)
             {
-                throw new ModelMismatchException(
-                    $"model: freeze names '{pattern}', but the model learns {string.Join(", ", names.Take(8))}{(names.Count > 8 ? ", …" : "")}"
-                );
+                throw new ModelMismatchException($"model: freeze names '{pattern}', but the model learns {ShortList.Of(names, most: 8)}");
             }
 
             frozen.UnionWith(named);

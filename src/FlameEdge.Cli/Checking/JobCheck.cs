@@ -29,12 +29,9 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
             Found.Add(place, message);
         }
 
-        if (data.Elsewhere is [var first, ..] elsewhere)
+        if (data.Elsewhere is [_, ..] elsewhere)
         {
-            Found.Note(
-                $"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; "
-                    + "the file must be on the gateways that learn from it"
-            );
+            Found.Note($"not checked: {ShortList.Of(elsewhere, most: 1)}; the file must be on the gateways that learn from it");
         }
 
         var fault = ModelFault(plan.Job, data);

@@ -13,7 +13,6 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
 {
     // A column with more distinct texts holds remarks, identifiers or times. Each class also makes every update larger.
     private const int MaxClasses = 100;
-    private const int ShownClasses = 8;
 
     /// <summary>Decides between classes and a number.</summary>
     /// <param name="label">The label's values in all files.</param>
@@ -33,8 +32,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
     public static string ClassList(ColumnValues column)
     {
         var classes = ClassesOf(column);
-        var shown = string.Join(", ", classes.Take(ShownClasses).Select(text => FaultText.Short(text)));
-        return $"{classes.Length} classes: {shown}{(classes.Length > ShownClasses ? ", …" : string.Empty)}";
+        return $"{classes.Length} classes: {ShortList.Of(classes.Select(text => FaultText.Short(text)), most: 8)}";
     }
 
     private static LabelChoice Number(ColumnValues label, bool isFound)

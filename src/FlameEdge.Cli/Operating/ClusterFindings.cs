@@ -1,6 +1,7 @@
 using FlameEdge.Agent;
 using FlameEdge.Cli.Live;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Probing;
 
@@ -12,8 +13,6 @@ internal static class ClusterFindings
     /// <summary>The text that explains which messages a cluster does not store.</summary>
     public const string KeepsNothing =
         "a cluster keeps nothing for a program that is away: " + "sensors' messages, events, answers and commands of that time are lost";
-
-    private const int MaxNamed = 20;
 
     /// <summary>Checks the addresses, and names the agents that cannot change their node. No line for a single broker.</summary>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
@@ -30,11 +29,8 @@ internal static class ClusterFindings
         List<Finding> found = [await AddressesAsync(session, cancellationToken)];
         if (agents.Where(static agent => agent.IsCluster is not true).Select(static agent => agent.Agent).ToList() is [_, ..] single)
         {
-            var names = PlainText.Of(string.Join(", ", single.Take(MaxNamed)));
-            var more = single.Count > MaxNamed ? $" and {single.Count - MaxNamed} more" : string.Empty;
-            var text =
-                $"{names}{more}; they may stay away until their node returns. "
-                + "Upgrade them, and give them all addresses or broker.cluster";
+            var names = PlainText.Of(ShortList.Of(single, most: 20));
+            var text = $"{names}; they may stay away until their node returns. Upgrade them, and give them all addresses or broker.cluster";
             found.Add(new(true, "agents that are not in cluster mode", text) { IsNote = true });
         }
 

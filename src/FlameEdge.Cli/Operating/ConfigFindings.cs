@@ -1,5 +1,6 @@
 using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
@@ -11,7 +12,6 @@ namespace FlameEdge.Cli.Operating;
 internal static class ConfigFindings
 {
     private const int MaxLines = 20;
-    private const int MaxNames = 5;
 
     /// <summary>A line for each reason, the most frequent first; none if nothing was refused.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentReading> agents)
@@ -26,7 +26,7 @@ internal static class ConfigFindings
         {
             yield return new(
                 false,
-                $"configuration of {Names([.. group])}",
+                $"configuration of {ShortList.Of(group)}",
                 $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: "
                     + $"{group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`",
                 ExitCode.BadJob
@@ -43,7 +43,4 @@ internal static class ConfigFindings
             );
         }
     }
-
-    private static string Names(List<string> agents) =>
-        $"{string.Join(", ", agents.Take(MaxNames))}{(agents.Count > MaxNames ? $" and {agents.Count - MaxNames} more" : string.Empty)}";
 }

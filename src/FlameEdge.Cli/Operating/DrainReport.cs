@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -9,7 +10,6 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Reports the work that a drained agent still has.</summary>
 internal static class DrainReport
 {
-    private const int MaxNamed = 5;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
     /// <summary>Waits briefly until the agent has no work, and returns a line about what is left.</summary>
@@ -37,8 +37,7 @@ internal static class DrainReport
 
         return state is null
             ? $"{agent} does not report whether it has work left"
-            : $"{agent} still has {string.Join(", ", state.Work.Take(MaxNamed).Select(work => $"{work.Worker} of {work.Job}"))}"
-                + $"{(state.Work.Count > MaxNamed ? " and more" : "")}: a trainer ends its round first, "
-                + "and workers that must run on this agent stay there";
+            : $"{agent} still has {ShortList.Of(state.Work.Select(work => $"{work.Worker} of {work.Job}"))}: "
+                + "a trainer ends its round first, and workers that must run on this agent stay there";
     }
 }

@@ -1,4 +1,5 @@
 using FlameEdge.Agent.Running;
+using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using Spectre.Console;
 
@@ -24,9 +25,8 @@ internal static class ClassTable
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
         if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
-            var more = untested.Count > MaxColumns ? $" and {untested.Count - MaxColumns} more" : string.Empty;
             var verb = untested.Count == 1 ? "was" : "were";
-            output.WriteLine($"{string.Join(", ", untested.Take(MaxColumns))}{more} {verb} not tested: no test row has such a label.");
+            output.WriteLine($"{ShortList.Of(untested, MaxColumns)} {verb} not tested: no test row has such a label.");
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Running;
 using FlameEdge.Collaborative.Results;
+using FlameEdge.Diagnostics;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using Spectre.Console;
@@ -129,7 +130,5 @@ internal static class SiteResults
     private static string NameOf(string worker, JobPlan plan) =>
         plan.Workers.FirstOrDefault(other => other.Id.Value == worker)?.Dataset?.Value ?? worker;
 
-    private static string Some(IReadOnlyList<string> names) =>
-        string.Join(", ", names.Take(ShownClasses))
-        + (names.Count > ShownClasses ? $" and {names.Count - ShownClasses} more" : string.Empty);
+    private static string Some(IReadOnlyList<string> names) => ShortList.Of(names, ShownClasses);
 }

@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry.Finding.Describing;
 
@@ -150,7 +151,7 @@ internal static class ProposalText
 
         return Text();
 
-        string Text() => string.Join(", ", shown) + (shown.Count < names.Count ? $" and {names.Count - shown.Count} more" : string.Empty);
+        string Text() => ShortList.Of(shown.Concat(names.Skip(shown.Count)), shown.Count);
     }
 
     private static string Count(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";

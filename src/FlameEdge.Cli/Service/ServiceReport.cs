@@ -10,8 +10,6 @@ namespace FlameEdge.Cli.Service;
 /// <summary><c>service status</c>.</summary>
 internal sealed class ServiceReport(ServiceMachine machine, TextWriter output, TimeProvider time)
 {
-    private const int MaxNames = 10;
-
     /// <summary>Returns 0 only if the service runs.</summary>
     public async Task<int> WriteAsync(CancellationToken cancellationToken)
     {
@@ -48,9 +46,7 @@ internal sealed class ServiceReport(ServiceMachine machine, TextWriter output, T
     }
 
     private static string NamesOf(List<string> names) =>
-        names.Count == 0
-            ? "none"
-            : $"{names.Count} ({PlainText.Of(string.Join(", ", names.Take(MaxNames)))}{(names.Count > MaxNames ? ", …" : string.Empty)})";
+        names.Count == 0 ? "none" : $"{names.Count} ({PlainText.Of(ShortList.Of(names, most: 10))})";
 
     private async Task WriteDevicesAsync(MqttOptions mqtt, CancellationToken cancellationToken)
     {

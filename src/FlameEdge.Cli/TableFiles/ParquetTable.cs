@@ -1,4 +1,5 @@
 using FlameEdge.Data;
+using FlameEdge.Models.Description;
 using Parquet;
 using Parquet.Schema;
 
@@ -23,12 +24,12 @@ internal static class ParquetTable
         string[] others = [.. reader.Schema.DataFields.Where(static field => ParquetColumn.Of(field) is null).Select(NameOf)];
         if (others.Length > 0)
         {
-            table.AddNote($"these columns hold no single numbers, texts or times, and are left out: {TableFormats.Listed(others)}.");
+            table.AddNote($"these columns hold no single numbers, texts or times, and are left out: {FaultText.Listed(others, most: 5)}.");
         }
 
         if (Array.FindAll(columns, static column => column.IsAssumedUtc) is [_, ..] times)
         {
-            var names = TableFormats.Listed([.. times.Select(static column => NameOf(column.Field))]);
+            var names = FaultText.Listed(times.Select(static column => NameOf(column.Field)), most: 5);
             table.AddNote(
                 $"the times in {names} have the type INT96, which names no zone. They count as UTC, as Spark and Hive write them."
             );

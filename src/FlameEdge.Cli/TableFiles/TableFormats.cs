@@ -2,7 +2,6 @@ using System.IO.Compression;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Cli.TableFiles;
@@ -10,8 +9,6 @@ namespace FlameEdge.Cli.TableFiles;
 /// <summary>Chooses the reader of a file by its content.</summary>
 internal static class TableFormats
 {
-    private const int ShownNames = 5;
-
     /// <summary>The usual extensions of the formats.</summary>
     public static IReadOnlyList<string> Extensions { get; } = [".xlsx", ".xlsm", ".zip", ".parquet"];
 
@@ -20,11 +17,6 @@ internal static class TableFormats
 
     /// <summary>True if the file starts like one of the formats.</summary>
     public static bool IsKnown(SafeFileHandle file) => StartsWith(file, ForeignFile.ZipStart) || StartsWith(file, ForeignFile.ParquetStart);
-
-    /// <summary>The first of some names, for a message.</summary>
-    public static string Listed(IReadOnlyList<string> names) =>
-        string.Join(", ", names.Take(ShownNames).Select(static name => $"'{FaultText.Short(name)}'"))
-        + (names.Count > ShownNames ? $" and {names.Count - ShownNames} more" : string.Empty);
 
     /// <summary>Converts a file, and closes it.</summary>
     /// <exception cref="DatasetException">The file is broken, too large, or has no table.</exception>

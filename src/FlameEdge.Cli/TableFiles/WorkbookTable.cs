@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using ExcelDataReader;
 using FlameEdge.Data;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.TableFiles;
 
@@ -85,7 +86,7 @@ internal static class WorkbookTable
                 : throw SourceFile.Fault(table.Source, "all sheets are empty; a header row with the column names is expected");
         if (sheets.Count > 1)
         {
-            var others = TableFormats.Listed([.. sheets.Where(sheet => sheet.Index != chosen.Index).Select(static sheet => sheet.Name)]);
+            var others = FaultText.Listed(sheets.Where(sheet => sheet.Index != chosen.Index).Select(static sheet => sheet.Name), most: 5);
             table.AddNote($"sheet '{chosen.Name}' is read; these are left out: {others}. To use one, save it as a file of its own.");
         }
 

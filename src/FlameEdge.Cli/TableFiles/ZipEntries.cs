@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.IO.Hashing;
 using FlameEdge.Data;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.TableFiles;
 
@@ -62,5 +63,5 @@ internal static class ZipEntries
         Array.FindAll(files, file => extensions.Contains(Path.GetExtension(file.Name), StringComparer.OrdinalIgnoreCase));
 
     private static string Listed(IEnumerable<ZipArchiveEntry> entries) =>
-        TableFormats.Listed([.. entries.Select(static entry => entry.FullName)]);
+        FaultText.Listed(entries.Select(static entry => entry.FullName), most: 5);
 }

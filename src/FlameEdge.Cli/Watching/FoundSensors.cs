@@ -128,9 +128,6 @@ internal sealed class FoundSensors(
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _search?.DisposeAsync() ?? default;
 
-    private static string NamesOf(ProposedDataset dataset) =>
-        dataset.Devices.Count > 1 ? $"{dataset.Devices[0]} and {dataset.Devices.Count - 1} more" : string.Concat(dataset.Devices);
-
     private async Task<SensorSearch> CollectAsync(CancellationToken cancellationToken)
     {
         var search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
@@ -161,7 +158,7 @@ internal sealed class FoundSensors(
         }
 
         var lines = proposal.Datasets.SelectMany(static dataset =>
-            ProposalText.RulesOf(dataset).Prepend($"Added {dataset.Name}: {NamesOf(dataset)}")
+            ProposalText.RulesOf(dataset).Prepend($"Added {dataset.Name}: {ShortList.Of(dataset.Devices, most: 1)}")
         );
         lines.Concat(proposal.Notes.Where(_shown.Add)).ToList().ForEach(screen.News);
         if (proposal.LeftOut.Any(static one => one.Why == DatasetList.Full))

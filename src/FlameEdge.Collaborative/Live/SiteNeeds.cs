@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Relative;
+using FlameEdge.Diagnostics;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Live;
@@ -57,12 +58,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
     private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1)).Where(label => Classes[label].Length > 0);
 
     private static string List(IReadOnlyList<string> names) =>
-        names.Count switch
-        {
-            1 => names[0],
-            > MaxNames => $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more",
-            _ => $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}",
-        };
+        names.Count is 1 or > MaxNames ? ShortList.Of(names, MaxNames) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
 
     // The only device of a dataset has no name of its own.
     private static string Of(IReadOnlyList<string> devices) => devices is ["all"] ? "its device" : List(devices);

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -30,8 +31,7 @@ internal static class Placement
         );
 
     /// <summary>Lists the first names, and counts the others.</summary>
-    internal static string Names(IReadOnlyList<string> names) =>
-        names.Count <= 8 ? string.Join(", ", names) : $"{string.Join(", ", names.Take(8))} and {names.Count - 8} more";
+    internal static string Names(IReadOnlyList<string> names) => ShortList.Of(names, most: 8);
 }
 
 /// <summary>An agent that may be given a worker.</summary>

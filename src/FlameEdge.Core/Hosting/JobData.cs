@@ -127,10 +127,7 @@ internal sealed class JobData(JobSetup setup)
         if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
         {
             var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
-            throw new DatasetException(
-                string.Join("; ", distinct.Take(FaultsShown))
-                    + (distinct.Count > FaultsShown ? $"; and {distinct.Count - FaultsShown} more" : string.Empty)
-            );
+            throw new DatasetException(ShortList.Of(distinct, FaultsShown, between: "; "));
         }
     }
 

@@ -130,8 +130,7 @@ internal sealed class JobRunner(JobSetup setup)
             .. setup.Workers.Select(id =>
                 setup.Plan.Find(id)
                 ?? throw new TopologyException(
-                    $"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}"
-                        + (setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)
+                    $"the job has no worker '{id}'; it has {ShortList.Of(setup.Plan.Workers.Select(worker => worker.Id), most: 8)}"
                 )
             ),
         ];

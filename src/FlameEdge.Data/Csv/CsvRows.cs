@@ -97,7 +97,7 @@ internal sealed class CsvRows : RowTable
 
         var columns = ColumnsOf(source, partColumn);
         CsvTable[] tables = [.. source.Paths.Select(path => read(path, columns, source.Csv))];
-        var name = source.Paths.Count == 1 ? source.Paths[0] : $"{source.Paths[0]} and {source.Paths.Count - 1} more";
+        var name = ShortList.Of(source.Paths, most: 1);
         var labels = CsvLabels.Of(source, name, tables);
         var found = CsvFeatures.Of(source, name, partColumn, tables);
         order ??= (timed, table) => TimedFile.Of(timed, table, partColumn);

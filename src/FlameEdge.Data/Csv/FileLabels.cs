@@ -29,9 +29,7 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 
         string[] names = [.. column.Distinct.Select(text => description.Labels == LabelKind.Numbers ? Whole(text) : text)];
         var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names, Rules = DataRules.Current });
-        var known =
-            string.Join(", ", description.Classes.Take(NamesShown).Select(Excerpt.Of))
-            + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
+        var known = ShortList.Of(description.Classes.Select(Excerpt.Of), NamesShown);
         var unknown = names
             .Zip(places, column.Counts())
             .Where(found => found.First.Length > 0 && found.Second < 0)

@@ -7,8 +7,6 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>One readable line that describes a worker's data.</summary>
 internal static class DataLine
 {
-    private const int NamesShown = 12;
-
     /// <summary>
     /// Builds the line, such as <c>press-1: 1200 rows; healthy 900, worn 300; features temperature, vibration; left out time (time
     /// stamp)</c>.
@@ -55,10 +53,5 @@ internal static class DataLine
         return string.Join("; ", parts);
     }
 
-    private static string Listed<T>(IEnumerable<T> items, Func<T, string> text)
-    {
-        var all = items.ToList();
-        return string.Join(", ", all.Take(NamesShown).Select(text))
-            + (all.Count > NamesShown ? $" and {all.Count - NamesShown} more" : string.Empty);
-    }
+    private static string Listed<T>(IEnumerable<T> items, Func<T, string> text) => ShortList.Of(items.Select(text), most: 12);
 }

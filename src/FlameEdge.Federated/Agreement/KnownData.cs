@@ -6,8 +6,6 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>Checks whether a model that was trained under one data description can continue under another.</summary>
 internal static class KnownData
 {
-    private const int MaxNamed = 3;
-
     /// <summary>
     /// Names a part of the present data that the model does not know, such as a class or a feature; null if there is none.
     /// </summary>
@@ -57,10 +55,7 @@ internal static class KnownData
 
     /// <summary>The first names after a word for their kind; null without names.</summary>
     public static string? Listed(string kind, IEnumerable<string> names) =>
-        names.Distinct(StringComparer.Ordinal).ToList() is [_, ..] all
-            ? $"{kind} {string.Join(", ", all.Take(MaxNamed).Select(static name => $"'{FaultText.Short(name)}'"))}"
-                + (all.Count > MaxNamed ? $" and {all.Count - MaxNamed} more" : string.Empty)
-            : null;
+        names.Distinct(StringComparer.Ordinal).ToList() is [_, ..] all ? $"{kind} {FaultText.Listed(all, most: 3)}" : null;
 
     // Columns and features are compared by their names, and the step changes only the number of windows.
     private static bool AreAlike(DescribedWindow? known, DescribedWindow? present) =>

@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -110,10 +111,6 @@ internal static class UncountedWorkers
 
     private static string? Short(string? reason) => reason is { Length: > LongestReason } ? $"{reason[..LongestReason]}…" : reason;
 
-    private static string TextOf(IGrouping<string, string> names)
-    {
-        var more = names.Count() - MaxNamed;
-        return $"the job never learned from {string.Join(", ", names.Take(MaxNamed))}{(more > 0 ? $" and {more} more" : string.Empty)}, "
-            + $"because {names.Key}";
-    }
+    private static string TextOf(IGrouping<string, string> names) =>
+        $"the job never learned from {ShortList.Of(names, MaxNamed)}, because {names.Key}";
 }

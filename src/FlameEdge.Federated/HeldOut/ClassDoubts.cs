@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 
@@ -20,7 +21,6 @@ internal static class ClassDoubts
 
     // A tolerance for rounding errors in the sum of recalls.
     private const double Rounding = 1e-9;
-    private const int MaxNamed = 3;
     private const int LongestName = 30;
     private const string WindowHint = ". If the rows are samples of a signal, add window: { samples: 256 }.";
 
@@ -70,9 +70,9 @@ internal static class ClassDoubts
     private static string? Listed(string what, IEnumerable<ClassScore> classes)
     {
         var all = classes.OrderByDescending(static one => one.Rows).ToList();
-        var names = all.Take(MaxNamed)
-            .Select(static one => $"'{RetainedForm.Cut(one.Name, LongestName)}' ({one.Rows} {(one.Rows == 1 ? "row" : "rows")})");
-        var more = all.Count > MaxNamed ? $" and {all.Count - MaxNamed} more" : string.Empty;
-        return all.Count == 0 ? null : $"{what} {string.Join(", ", names)}{more}";
+        var names = all.Select(static one =>
+            $"'{RetainedForm.Cut(one.Name, LongestName)}' ({one.Rows} {(one.Rows == 1 ? "row" : "rows")})"
+        );
+        return all.Count == 0 ? null : $"{what} {ShortList.Of(names, most: 3)}";
     }
 }

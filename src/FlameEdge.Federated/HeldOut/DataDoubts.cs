@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -13,8 +14,6 @@ internal static class DataDoubts
 {
     // Fewer copies raise the accuracy by less than this.
     private const double CopiesShare = 0.05;
-    private const int MaxNamed = 3;
-    private const int LongestName = 30;
 
     /// <summary>The warnings; none for a model of measured values and for an autoencoder.</summary>
     /// <param name="evaluation">The dataset that is scored; null if the held-out rows of all are.</param>
@@ -119,6 +118,5 @@ internal static class DataDoubts
     }
 
     private static string Listed(List<string> names) =>
-        string.Join(", ", names.Take(MaxNamed).Select(static name => $"'{RetainedForm.Cut(name, LongestName)}'"))
-        + (names.Count > MaxNamed ? $" and {names.Count - MaxNamed} more" : string.Empty);
+        ShortList.Of(names.Select(static name => $"'{RetainedForm.Cut(name, longest: 30)}'"), most: 3);
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -70,7 +71,7 @@ internal static class SiteScores
             .ToList();
         return low.Count == 0
             ? null
-            : $"the accuracy is far below that of the other sites at {Listed(low)}: check the data and labels there";
+            : $"the accuracy is far below that of the other sites at {ShortList.Of(low, MaxNamed)}: check the data and labels there";
     }
 
     /// <summary>Names the sites that a round's loss leaves out, because theirs is not finite; null if there is none.</summary>
@@ -84,13 +85,10 @@ internal static class SiteScores
         // A site that gives no loss looks the same, so sites are named only if their rows add up.
         var sites = round.Sites?.Where(static site => site.Value.Loss is null).ToList() ?? [];
         var names = sites.ConvertAll(static site => $"'{RetainedForm.Cut(site.Key, LongestName)}'");
-        var place = sites.Sum(static site => (double)site.Value.Rows) == rows ? $", at {Listed(names)}" : "";
+        var place = sites.Sum(static site => (double)site.Value.Rows) == rows ? $", at {ShortList.Of(names, MaxNamed)}" : "";
         return $"the model has no finite loss on {rows} of {round.EvaluationRows} rows{place}, so its loss leaves them out: "
             + "check these rows and the function that evaluates";
     }
-
-    private static string Listed(List<string> sites) =>
-        string.Join(", ", sites.Take(MaxNamed)) + (sites.Count > MaxNamed ? $" and {sites.Count - MaxNamed} more" : "");
 
     private static bool IsFarBelow(SiteScore site, double accuracy, int rows)
     {

@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -8,9 +9,6 @@ namespace FlameEdge.Federated.OnlyScoring;
 /// <summary>The lines and doubts of a job that only scores a file.</summary>
 internal static class ScoringWords
 {
-    private const int MaxPlaces = 20;
-    private const int MaxWorkers = 3;
-
     /// <summary>Names each input and output. A user's file has no names for them, so only the user can check the order.</summary>
     public static IEnumerable<string> Meaning(DataDescription? description)
     {
@@ -31,12 +29,9 @@ internal static class ScoringWords
     {
         var doubts = ModelDoubts.Of(context, round);
         var missing = round.Verdicts.Where(static one => one.Verdict != Verdict.Counted).Select(static one => one.Worker).ToList();
-        return missing.Count == 0 ? doubts : [$"the score lacks the rows of {Listed(missing, MaxWorkers)}", .. doubts];
+        return missing.Count == 0 ? doubts : [$"the score lacks the rows of {ShortList.Of(missing, most: 3)}", .. doubts];
     }
 
     private static string Numbered(IEnumerable<string> names) =>
-        Listed([.. names.Select(static (name, at) => $"{at} is '{name}'")], MaxPlaces);
-
-    private static string Listed(List<string> items, int most) =>
-        string.Join(", ", items.Take(most)) + (items.Count > most ? $" and {items.Count - most} more" : string.Empty);
+        ShortList.Of(names.Select(static (name, at) => $"{at} is '{name}'"), most: 20);
 }

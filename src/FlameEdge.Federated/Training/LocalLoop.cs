@@ -184,7 +184,8 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
         {
             WarnOnce(
                 nameof(SumsOf),
-                $"its score leaves out {Listed(dropped)}. Beside loss and accuracy, it keeps {OwnMetrics.MaxCount} finite numbers "
+                $"its score leaves out {ShortList.Quoted(dropped, NamesShown)}. "
+                    + $"Beside loss and accuracy, it keeps {OwnMetrics.MaxCount} finite numbers "
                     + $"with names of 1 to {OwnMetrics.LongestName} plain characters"
             );
         }
@@ -214,7 +215,10 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
         var shared = model.File.Header.Entries.Select(static entry => entry.Name);
         if (loop.Offer.Tensors.Select(static tensor => tensor.Name).Except(shared, StringComparer.Ordinal).ToList() is [_, ..] own)
         {
-            WarnOnce(nameof(WarnOfOwnTensors), $"the model file lacks {Listed(own)}, so these tensors stay on this worker");
+            WarnOnce(
+                nameof(WarnOfOwnTensors),
+                $"the model file lacks {ShortList.Quoted(own, NamesShown)}, so these tensors stay on this worker"
+            );
         }
     }
 
@@ -235,10 +239,6 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
             context.Observer.Say(context.Worker.Id, line);
         }
     }
-
-    private static string Listed(List<string> names) =>
-        string.Join(", ", names.Take(NamesShown).Select(static name => $"'{Excerpt.Of(name)}'"))
-        + (names.Count > NamesShown ? $" and {names.Count - NamesShown} more" : "");
 
     private UserCodeException Failed(string what) =>
         new(BuiltInKinds.Trainer, Trainer, $"{context.Worker.Id}: the trainer '{Trainer}' {what}");

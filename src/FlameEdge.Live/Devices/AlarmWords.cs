@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -19,7 +20,6 @@ internal static class AlarmWords
     private const int FewestDigits = 3;
     private const int MaxFields = 3;
     private const int LongestField = 60;
-    private const int LongestPart = 160;
 
     /// <summary>The text for a device that sends nothing.</summary>
     public static CauseText Silent(TimeSpan lasted, string? successor = null) =>
@@ -76,11 +76,8 @@ internal static class AlarmWords
     }
 
     /// <summary>The first few of some texts, and how many more there are.</summary>
-    public static string Some(IReadOnlyList<string> texts, int most = MaxFields, string between = ", ")
-    {
-        var named = string.Join(between, texts.Take(most).Select(static text => RetainedForm.Cut(text, LongestPart)));
-        return texts.Count > most ? $"{named} and {texts.Count - most} more" : named;
-    }
+    public static string Some(IReadOnlyList<string> texts, int most = MaxFields, string between = ", ") =>
+        ShortList.Of(texts.Select(static text => RetainedForm.Cut(text, longest: 160)), most, between);
 
     /// <summary>The classes of an alarm, such as <c>leak or bearing</c>.</summary>
     public static string Either(IReadOnlyList<string> names) => Some(names, between: " or ");

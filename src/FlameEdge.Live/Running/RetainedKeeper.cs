@@ -16,7 +16,6 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
 {
     private const string Collection = "live_posted";
     private const string Key = "datasets";
-    private const int MaxNamed = 10;
 
     // Hundreds of devices that appear one after the other must not cost hundreds of lists.
     private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(5);
@@ -176,10 +175,8 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         ];
         if (names.Length > 0)
         {
-            var more = names.Length > MaxNamed ? $" and {names.Length - MaxNamed} more" : string.Empty;
             host.Tell(
-                "the agent has removed the retained messages of devices that it does not know: "
-                    + $"{string.Join(", ", names.Take(MaxNamed))}{more}. "
+                $"the agent has removed the retained messages of devices that it does not know: {ShortList.Of(names, most: 10)}. "
                     + "It watches each of them again from its next message on; check that they still send"
             );
         }

@@ -12,8 +12,6 @@ namespace FlameEdge.Onnx.Declared;
 /// <summary>Finds the ways in which a file learns differently from the network that was exported.</summary>
 internal static class ExportDoubts
 {
-    private const int ListedNames = 12;
-
     /// <summary>How PyTorch exports a network with all its names, statistics and dropout.</summary>
     public const string WholeExport = "export it with dynamo=False, training=torch.onnx.TrainingMode.TRAINING, do_constant_folding=False";
 
@@ -135,10 +133,6 @@ internal static class ExportDoubts
         && TrainableTensors.CanLearn(tensor)
         && (!RecurrentRules.IsRecurrent(node) || node.Input.IndexOf(tensor.Name) is >= 1 and <= 3);
 
-    private static string List(List<string> names)
-    {
-        var all = names.Distinct(StringComparer.Ordinal).ToList();
-        var more = all.Count > ListedNames ? $" and {all.Count - ListedNames} more" : "";
-        return string.Join(", ", all.Take(ListedNames).Select(static name => $"'{name}'")) + more;
-    }
+    private static string List(List<string> names) =>
+        ShortList.Of(names.Distinct(StringComparer.Ordinal).Select(static name => $"'{name}'"), most: 12);
 }

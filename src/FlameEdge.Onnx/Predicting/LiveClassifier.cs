@@ -116,8 +116,7 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
                 + $"\"window\": {{ \"samples\": {window.Samples} }}, \"features\": {Listed(features)} in the dataset"
         );
 
-        static string Some(IReadOnlyList<string> names) =>
-            string.Join(", ", names.Take(MaxListed)) + (names.Count > MaxListed ? $" and {names.Count - MaxListed} more" : string.Empty);
+        static string Some(IReadOnlyList<string> names) => ShortList.Of(names, MaxListed);
 
         static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
     }

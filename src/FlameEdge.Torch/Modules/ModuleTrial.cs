@@ -9,7 +9,6 @@ namespace FlameEdge.Torch.Modules;
 internal readonly record struct ModuleTrial(bool NeedsTwoRows)
 {
     private const int Rows = 4;
-    private const int MaxNames = 5;
 
     /// <summary>Tries a copy of the module. An exception in <c>forward</c> is left to the real passes, which name their batch.</summary>
     /// <exception cref="ModelMismatchException">The module uses layers or parameters that are not registered.</exception>
@@ -22,9 +21,9 @@ internal readonly record struct ModuleTrial(bool NeedsTwoRows)
         var samples = rand([Rows, .. sampleShape.Select(static size => (long)size)]);
         if (LostPartsOf(module, samples) is { } lost)
         {
-            var names = string.Join(", ", lost.Take(MaxNames)) + (lost.Count > MaxNames ? $" and {lost.Count - MaxNames} more" : "");
+            var names = lost.Count > 0 ? $": {ShortList.Of(lost)}" : "";
             throw new ModelMismatchException(
-                $"the module '{spec.Module}' uses layers or parameters that are not registered{(lost.Count > 0 ? $": {names}" : "")}. "
+                $"the module '{spec.Module}' uses layers or parameters that are not registered{names}. "
                     + "They would not be trained, stored or set to evaluation mode. Keep each in a field of its own or in nn.ModuleList, "
                     + "wrap a learned tensor in nn.Parameter, and call RegisterComponents() at the end of the constructor"
             );

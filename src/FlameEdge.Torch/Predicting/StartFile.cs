@@ -41,9 +41,8 @@ internal static class StartFile
         using var file = WeightFiles.Open(path, model.Folder);
         var stored = file.Header.Entries.Select(static entry => entry.Name).Concat(OmittedTensors.Of(file.Header).Keys);
         var floats = network.Module.state_dict().Where(static pair => pair.Value.is_floating_point()).Select(static pair => pair.Key);
-        return floats.Except(stored, StringComparer.Ordinal).ToList() is [var first, .. var others]
-            ? $"{Path.GetFileName(path)} lacks the tensor {first}{(others.Count > 0 ? $" and {others.Count} more" : "")}; "
-                + "the module starts with its own values there"
+        return floats.Except(stored, StringComparer.Ordinal).ToList() is [_, ..] lacking
+            ? $"{Path.GetFileName(path)} lacks the tensor {ShortList.Of(lacking, most: 1)}; the module starts with its own values there"
             : null;
     }
 

@@ -8,7 +8,6 @@ namespace FlameEdge.View.Serving;
 /// <summary>Watches the fleet's certificates and the page's own, and provides a warning if some expire soon.</summary>
 internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
-    private const int MaxNames = 5;
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(5);
 
     private volatile string? _text;
@@ -25,10 +24,9 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
             return null;
         }
 
-        var names = string.Join(", ", ending.Take(MaxNames).Select(member => member.Name));
-        var more = ending.Count > MaxNames ? $" and {ending.Count - MaxNames} more" : string.Empty;
+        var names = ShortList.Of(ending.Select(member => member.Name));
         var verb = first.Life.Until < now ? "ended" : "ends";
-        return $"Certificates need renewing: {names}{more}. The first {verb} at {first.Life.Until.UtcDateTime:u}. "
+        return $"Certificates need renewing: {names}. The first {verb} at {first.Life.Until.UtcDateTime:u}. "
             + "flame-edge doctor shows what to do.";
     }
 

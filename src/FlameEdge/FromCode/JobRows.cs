@@ -80,6 +80,5 @@ internal static class JobRows
             };
     }
 
-    private static string NamesOf(NamedDatasets own) =>
-        string.Join(", ", own.All.Keys.Take(8)) + (own.All.Count > 8 ? ", …" : string.Empty);
+    private static string NamesOf(NamedDatasets own) => ShortList.Of(own.All.Keys, most: 8);
 }

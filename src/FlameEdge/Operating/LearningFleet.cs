@@ -22,7 +22,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     /// <summary>A message about the gateways that cannot join a job; null if there are none.</summary>
     public string? LeftOut =>
         Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
-            ? $"{List(names)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
+            ? $"{ShortList.Of(names, MaxNames)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
                 + "An agent of an earlier release needs two classes, and joins with its first label"
             : null;
 
@@ -67,7 +67,9 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
         if (Gateways.Count == 0)
         {
             throw new TopologyException(
-                away.Length > 0 ? $"no gateway with the dataset '{dataset}' is connected. Start {List(away)} again" : Unknown()
+                away.Length > 0
+                    ? $"no gateway with the dataset '{dataset}' is connected. Start {ShortList.Of(away, MaxNames)} again"
+                    : Unknown()
             );
         }
 
@@ -94,9 +96,6 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 
     private static string NameOf(AgentReading agent) => agent.Birth.Agent;
 
-    private static string List(IReadOnlyCollection<string> names) =>
-        string.Join(", ", names.Take(MaxNames)) + (names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : string.Empty);
-
     private bool HasClasses(AgentReading agent) => agent.Birth.DatasetsFor(isLive: true).Any(one => one.Name == dataset);
 
     /// <summary>The message for a dataset that no gateway has.</summary>
@@ -106,6 +105,6 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
         var hint = NearestName.Of(dataset, known) is { } near ? $" (did you mean '{near}'?)" : string.Empty;
         return known.Length == 0
             ? $"no gateway at this broker has a dataset, so there is no '{Excerpt.Of(dataset)}'. Run 'flame-edge watch' on each gateway"
-            : $"no gateway has the dataset '{Excerpt.Of(dataset)}'{hint}. They have: {List(known)}";
+            : $"no gateway has the dataset '{Excerpt.Of(dataset)}'{hint}. They have: {ShortList.Of(known, MaxNames)}";
     }
 }

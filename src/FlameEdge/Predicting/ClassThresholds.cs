@@ -5,8 +5,6 @@ namespace FlameEdge.Predicting;
 /// <summary>Chooses the class of a row if some classes are named from a probability on, and not below it. Immutable.</summary>
 internal sealed class ClassThresholds
 {
-    private const int ShownClasses = 8;
-
     private readonly IReadOnlyList<string> _classes;
 
     // 0 for a class without a threshold. Models give float32, so a probability that is printed as 0.1 reaches the threshold 0.1.
@@ -32,10 +30,7 @@ internal sealed class ClassThresholds
             var index = IndexOf(classes, name);
             if (index < 0)
             {
-                var known = string.Join(", ", classes.Take(ShownClasses).Select(static one => $"'{Excerpt.Of(one)}'"));
-                throw refusal(
-                    $"the model has no class '{Excerpt.Of(name)}'; name one of {known}{(classes.Count > ShownClasses ? ", …" : "")}"
-                );
+                throw refusal($"the model has no class '{Excerpt.Of(name)}'; name one of {ShortList.Quoted(classes, most: 8)}");
             }
 
             if ((float)probability is not (> 0 and <= 1))

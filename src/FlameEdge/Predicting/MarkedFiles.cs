@@ -1,12 +1,11 @@
 using FlameEdge.Data.Samples;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Predicting;
 
 /// <summary>Counts the pictures or recordings that an autoencoder marks as unusual, by their subfolders.</summary>
 internal sealed class MarkedFiles
 {
-    private const int MaxListed = 20;
-
     private static readonly string[] s_good = ["good", "ok", "okay", "normal", "healthy", "pass"];
 
     // The unusual rows of each file, less its usual ones. Most windows decide for a recording, as in a monitor.
@@ -38,8 +37,8 @@ internal sealed class MarkedFiles
             yield break;
         }
 
-        var listed = string.Join(", ", folders.Take(MaxListed).Select(folder => $"{folder.Key} {Share(folder)}"));
-        yield return $"Unusual {(hasTests ? "test " : "")}files by subfolder: {listed}{(folders.Count > MaxListed ? ", …" : "")}";
+        var listed = ShortList.Of(folders.Select(folder => $"{folder.Key} {Share(folder)}"), most: 20);
+        yield return $"Unusual {(hasTests ? "test " : "")}files by subfolder: {listed}";
 
         List<string> usual = [.. learned, .. isScored[false].Select(static file => file.Class).OfType<string>()];
         var isNamed = usual.Exists(NamesGoodParts);

@@ -25,7 +25,7 @@ internal static class ChosenWorkers
 
         var names = plan.Workers.Select(worker => worker.Id.Value);
         var nearest = NearestName.Of(unknown, names.Take(ComparedNames)) is { } name ? $" (did you mean '{name}'?)" : string.Empty;
-        return $"{unknown}: the job has no such worker; it has {string.Join(", ", names.Take(8))}{(plan.Workers.Count > 8 ? ", …" : string.Empty)}{nearest}";
+        return $"{unknown}: the job has no such worker; it has {ShortList.Of(names, most: 8)}{nearest}";
     }
 
     /// <summary>Rejects a job whose data are only on the agents of a fleet.</summary>

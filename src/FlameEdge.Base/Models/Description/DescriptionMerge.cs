@@ -137,14 +137,14 @@ internal static class DescriptionMerge
 
     private static string Holds(DataReport report)
     {
-        var examples = string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)));
+        var examples = ShortList.Of(report.Classes.Select(found => Excerpt.Of(found.Name)), most: 3);
         var kind = report.Labels switch
         {
             LabelKind.Names => "names",
             LabelKind.Numbers => "numbers",
             _ => "a measured value",
         };
-        return examples.Length == 0 ? kind : $"{kind} ({examples}{(report.Classes.Count > 3 ? ", …" : string.Empty)})";
+        return examples.Length == 0 ? kind : $"{kind} ({examples})";
     }
 
     private static string Form(DataReport report) =>

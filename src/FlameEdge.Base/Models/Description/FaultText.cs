@@ -15,8 +15,7 @@ internal static class FaultText
         DataText.Of(Hint(name, columns), "; the log of the gateway lists the file's columns");
 
     /// <summary>The first names, each in quotes.</summary>
-    public static string Listed(IReadOnlyCollection<string> known) =>
-        string.Join(", ", known.Take(12).Select(name => $"'{Short(name)}'")) + (known.Count > 12 ? $" and {known.Count - 12} more" : "");
+    public static string Listed(IEnumerable<string> names, int most = 12) => ShortList.Of(names.Select(name => $"'{Short(name)}'"), most);
 
     /// <summary>Shortens a text from a file to one printable line for a message.</summary>
     public static string Short(ReadOnlySpan<char> text)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Tensors;
@@ -19,8 +20,8 @@ internal sealed class ModuleModel(ModuleTensors tensors, ParameterSet learned) :
 
     /// <summary>Says which tensors the file lacks; null if it has all.</summary>
     public string? Note =>
-        tensors.Tensors.Where(static tensor => tensor.IsOmitted).ToList() is [var first, .. var others]
-            ? $"{OwnModel.ResultFile} leaves out the frozen tensor {first.Name}{(others.Count > 0 ? $" and {others.Count} more" : "")}, "
+        tensors.Tensors.Where(static tensor => tensor.IsOmitted).Select(static tensor => tensor.Name).ToList() is [_, ..] omitted
+            ? $"{OwnModel.ResultFile} leaves out the frozen tensor {ShortList.Of(omitted, most: 1)}, "
                 + "which the module must bring; for a whole file, name the first weights in model.path"
             : null;
 

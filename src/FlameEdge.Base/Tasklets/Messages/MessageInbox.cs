@@ -186,7 +186,7 @@ internal sealed class MessageInbox(MessageSetup setup, MessagePeers peers, Messa
         CancellationToken cancellationToken
     )
     {
-        var names = MessageReports.Names(Array.ConvertAll<MessagePeer, WorkerId>(open, static peer => peer.Id));
+        var names = ShortList.Of(open.Select(static peer => peer.Id));
         if (!_unread.IsFull && !Array.Exists(open, static peer => peer.IsPresent))
         {
             return await peers.WaitForAbsentAsync(names, open.Min(static peer => peer.Missed()), changed, cancellationToken);

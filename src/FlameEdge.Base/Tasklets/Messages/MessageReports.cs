@@ -12,17 +12,12 @@ internal sealed partial class MessageReports(MessageSetup setup)
 
     // A faulty sender can cause any number of different reasons.
     private const int MostTexts = 32;
-    private const int MostNames = 5;
 
     private readonly HashSet<string> _reasons = new(StringComparer.Ordinal);
     private readonly HashSet<string> _waits = new(StringComparer.Ordinal);
     private long _dropped;
 
     public long Dropped => Interlocked.Read(ref _dropped);
-
-    /// <summary>The first few of these workers, as a text.</summary>
-    public static string Names(IReadOnlyList<WorkerId> workers) =>
-        string.Join(", ", workers.Take(MostNames)) + (workers.Count > MostNames ? $" and {workers.Count - MostNames} more" : string.Empty);
 
     /// <param name="metric">The reason in the metric of dropped messages.</param>
     /// <param name="what">The message and its peer: <c>a Wear from press_0</c>.</param>
@@ -64,7 +59,7 @@ internal sealed partial class MessageReports(MessageSetup setup)
     /// <summary>The error for a stream that lacks the messages of peers that finished before this worker's restart.</summary>
     public JobFailedException Lost(IReadOnlyList<WorkerId> senders) =>
         new(
-            $"{Names(senders)} finished before {setup.Self} restarted, and the messages on channel '{setup.Name}' are not stored. "
+            $"{ShortList.Of(senders)} finished before {setup.Self} restarted, and the messages on channel '{setup.Name}' are not stored. "
                 + "Submit the job again"
         )
         {

@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
@@ -108,6 +109,5 @@ internal static class AssociationChecks
     private static string NamesOf(IReadOnlyList<ChannelDraft> channels) =>
         channels.Count == 0 ? "none" : string.Join(", ", channels.Select(channel => channel.Name.Value));
 
-    private static string Few(HashSet<string> names) =>
-        names.Count == 0 ? "none" : string.Join(", ", names.Take(8)) + (names.Count > 8 ? ", …" : "");
+    private static string Few(HashSet<string> names) => names.Count == 0 ? "none" : ShortList.Of(names, most: 8);
 }

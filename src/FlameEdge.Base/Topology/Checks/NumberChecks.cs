@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
@@ -28,11 +29,8 @@ internal static class NumberChecks
                 .Where(static group => group.Key is not null)
         )
         {
-            var others = group.Count() - 1;
-            graph.Problems.Add(
-                root["datasets"] ?? root,
-                $"{job.Training.PredictKey}: dataset '{group.First().Id}'{(others == 0 ? "" : $" and {others} more")}: {group.Key}"
-            );
+            var datasets = ShortList.Quoted(group.Select(static dataset => dataset.Id.Value), most: 1);
+            graph.Problems.Add(root["datasets"] ?? root, $"{job.Training.PredictKey}: dataset {datasets}: {group.Key}");
         }
     }
 

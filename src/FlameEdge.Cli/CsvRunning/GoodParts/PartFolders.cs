@@ -1,5 +1,6 @@
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Samples;
+using FlameEdge.Diagnostics;
 using FlameEdge.Predicting;
 
 namespace FlameEdge.Cli.CsvRunning.GoodParts;
@@ -7,8 +8,6 @@ namespace FlameEdge.Cli.CsvRunning.GoodParts;
 /// <summary>Divides a site's folder for an autoencoder. Only <c>train</c> is learned and sets the limit.</summary>
 internal sealed class PartFolders
 {
-    private const int MaxNamed = 5;
-
     private readonly ClassFolder _site;
 
     public PartFolders(ClassFolder site)
@@ -60,8 +59,8 @@ internal sealed class PartFolders
         if (SubfoldersOf(folder) is [_, _, ..] names)
         {
             var good = Path.Join(folder, Array.Find(names, MarkedFiles.NamesGoodParts) ?? "SUBFOLDER");
-            yield return $"All subfolders are learned as usual: {string.Join(", ", names.Take(MaxNamed))}"
-                + $"{(names.Length > MaxNamed ? " and more" : "")}. If some hold defects, learn only the good parts: "
+            yield return $"All subfolders are learned as usual: {ShortList.Of(names)}. "
+                + "If some hold defects, learn only the good parts: "
                 + $"flame-edge run {ShellWord.Of(good)} --predict input";
         }
     }

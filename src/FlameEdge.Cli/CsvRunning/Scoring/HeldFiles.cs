@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Running;
 using FlameEdge.Topology;
@@ -16,7 +17,6 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
     public const string Dataset = "held-back-files";
 
     private const int FilesPerHeld = 5;
-    private const int ShownFiles = 6;
 
     private readonly SortedSet<int> _held = isAllowed ? [.. Choose(labels.ClassesOfFiles), .. Choose(labels.Ranges)] : [];
 
@@ -35,11 +35,10 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
     public IReadOnlyList<string> LinesOf(CsvJob job)
     {
         var files = DeviceFiles.Of(job.Paths);
-        var names = string.Join(", ", _held.Take(ShownFiles).Select(at => files.Devices[at] + files.Extension));
-        var more = _held.Count > ShownFiles ? ", …" : "";
+        var names = ShortList.Of(_held.Select(at => files.Devices[at] + files.Extension), most: 6);
         var reason = KeepsRange ? $"The files end with values of '{job.Label}' that the model must learn" : "Each file has one class";
         var count = _held.Count == 1 ? "1 whole file is" : $"{_held.Count} whole files are";
-        return _held.Count == 0 ? [] : [$"{reason}, so {count} held back for the score: {names}{more}"];
+        return _held.Count == 0 ? [] : [$"{reason}, so {count} held back for the score: {names}"];
     }
 
     /// <summary>The job's tree, with the held-back files as its evaluation. They are read with the settings of the other files.</summary>

@@ -18,7 +18,6 @@ internal sealed class SiteSurvey
 
     // Each saving waits for the disk, so a site with a long file saves only so often.
     private const int MaxSavings = 50;
-    private const int ShownNames = 6;
 
     private readonly JobSpec _job;
     private readonly List<(WorkerId Worker, string Name, DataReport Report)> _sites;
@@ -121,9 +120,7 @@ internal sealed class SiteSurvey
     private static long RowsOf(DataReport report, string name) =>
         report.Classes.Where(found => found.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).Sum(static found => found.Rows);
 
-    private static string Some(List<string> names) =>
-        string.Join(", ", names.Take(ShownNames).Select(static name => FaultText.Short(name)))
-        + (names.Count > ShownNames ? $" and {names.Count - ShownNames} more" : string.Empty);
+    private static string Some(List<string> names) => ShortList.Of(names.Select(static name => FaultText.Short(name)), most: 6);
 
     private long MostOf(string name) => _sites.Max(site => RowsOf(site.Report, name));
 }

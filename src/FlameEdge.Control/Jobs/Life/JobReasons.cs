@@ -1,10 +1,11 @@
+using FlameEdge.Diagnostics;
+
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>Writes the readable reason for a job's state.</summary>
 internal static class JobReasons
 {
     private const int Longest = 600;
-    private const int MaxWorkers = 4;
 
     /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
@@ -33,10 +34,7 @@ internal static class JobReasons
     {
         var whys = found
             .GroupBy(entry => entry.Why, StringComparer.Ordinal)
-            .Select(group =>
-                $"{string.Join(", ", group.Take(MaxWorkers).Select(entry => entry.Worker))}"
-                + $"{(group.Count() > MaxWorkers ? $" and {group.Count() - MaxWorkers} more" : "")}: {group.Key}"
-            );
+            .Select(group => $"{ShortList.Of(group.Select(entry => entry.Worker), most: 4)}: {group.Key}");
         var text = string.Join("; ", whys);
         return text.Length <= Longest ? text : $"{text[..Longest]}…";
     }

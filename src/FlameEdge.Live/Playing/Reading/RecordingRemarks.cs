@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -6,7 +7,6 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Builds the notes that people should read before they trust a recording's alarms.</summary>
 internal static class RecordingRemarks
 {
-    private const int MaxNames = 5;
     private static readonly TimeSpan s_enough = TimeSpan.FromDays(2);
 
     /// <summary>A line for each thing that was left out or assumed.</summary>
@@ -14,13 +14,7 @@ internal static class RecordingRemarks
         rows.Notes.Concat(OfTimes(rows, options)).Concat(OfRepeats(rows, options)).Concat(OfValues(rows)).Concat(OfLengths(rows));
 
     /// <summary>Some names, and how many more there are.</summary>
-    public static string ListOf(IEnumerable<string> names) =>
-        names.ToList() switch
-        {
-            [] => "none",
-            { Count: > MaxNames } all => $"{string.Join(", ", all.Take(MaxNames))} and {all.Count - MaxNames} more",
-            var all => string.Join(", ", all),
-        };
+    public static string ListOf(IEnumerable<string> names) => names.ToList() is [_, ..] all ? ShortList.Of(all) : "none";
 
     /// <summary>The note for a file whose dates can be read in two ways.</summary>
     public static string GuessOf(string file, RecordedTimes times) =>

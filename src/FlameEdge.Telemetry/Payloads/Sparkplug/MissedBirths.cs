@@ -1,3 +1,5 @@
+using FlameEdge.Diagnostics;
+
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>The texts that name nodes whose birth is missing.</summary>
@@ -24,10 +26,14 @@ internal static class MissedBirths
     /// <summary>The first nodes by name, and how many more there are; empty for none.</summary>
     public static string Names(IEnumerable<SparkplugTopic> topics)
     {
-        var names = topics.Select(static topic => ReceivedText.Key(topic.NodeName)).Distinct(StringComparer.Ordinal).ToList();
+        var names = topics
+            .Select(static topic => ReceivedText.Key(topic.NodeName))
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .ToList();
         var room = LongestList;
-        var shown = names.Order(StringComparer.Ordinal).TakeWhile((name, index) => (room -= name.Length) >= 0 || index == 0).ToList();
-        return string.Join(", ", shown) + (shown.Count < names.Count ? $" and {names.Count - shown.Count} more" : string.Empty);
+        var shown = names.TakeWhile((name, index) => (room -= name.Length) >= 0 || index == 0).Count();
+        return ShortList.Of(names, shown);
     }
 
     private static string Sentence(string state, IEnumerable<SparkplugTopic> topics) =>
