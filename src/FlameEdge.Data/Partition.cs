@@ -42,7 +42,7 @@ internal static class Partition
     {
         if (!s_kinds.Contains(part.Kind))
         {
-            throw new DatasetException($"there is no partition '{FaultText.Short(part.Kind)}'{FaultText.Hint(part.Kind, s_kinds)}");
+            throw new DatasetException($"there is no partition '{PlainText.Short(part.Kind)}'{FaultText.Hint(part.Kind, s_kinds)}");
         }
 
         if (part.Kind == "column")
@@ -108,7 +108,7 @@ internal static class Partition
     private static DataText Empty(PartSpec part, RowTable table) =>
         part.Kind == "column"
             ? (DataText)
-                $"no selected row has '{FaultText.Short(part.Value):shown}' in column '{part.Column:shown}'; remove this dataset or correct the value"
+                $"no selected row has '{PlainText.Short(part.Value):shown}' in column '{part.Column:shown}'; remove this dataset or correct the value"
             : $"part {part.Index} is empty: {table.Count} rows cannot be cut into {part.Parts} parts; take fewer";
 
     private static DatasetException Fault(RowTable table, DataText message) => SourceFile.Fault(table.Name, message);

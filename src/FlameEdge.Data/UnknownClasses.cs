@@ -28,7 +28,7 @@ internal static class UnknownClasses
         var classes =
             description.Labels == LabelKind.Numbers
                 ? $"0 to {count - 1}"
-                : ShortList.Of(description.Classes.Select(name => FaultText.Short(name)), most: 12);
+                : ShortList.Of(description.Classes.Select(name => PlainText.Short(name)), most: 12);
         var unknown = rows.Where(row => !IsKnown(row)).GroupBy(row => own.Labels[row]).OrderBy(group => group.Key).ToList();
         if (report is null)
         {
@@ -52,6 +52,6 @@ internal static class UnknownClasses
 
         bool IsKnown(int row) => (uint)described.Labels[row] < (uint)count;
 
-        string NameOf(int label) => label < own.ClassNames.Count ? FaultText.Short(own.ClassNames[label]) : $"{label}";
+        string NameOf(int label) => label < own.ClassNames.Count ? PlainText.Short(own.ClassNames[label]) : $"{label}";
     }
 }

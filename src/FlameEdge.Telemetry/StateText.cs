@@ -15,7 +15,7 @@ internal static class StateText
         StringComparer.OrdinalIgnoreCase
     );
 
-    /// <summary>A received text as it is shown: short, on one line, and without spaces or quotes around it.</summary>
+    /// <summary>A received text as it is stored and compared: short, on one line, and without spaces or quotes around it.</summary>
     public static string Of(string received)
     {
         var text = received.Trim().Trim('"');

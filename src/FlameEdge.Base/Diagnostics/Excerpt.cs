@@ -12,8 +12,7 @@ internal static class Excerpt
     private const int LongestPath = 400;
 
     /// <summary>The text, or its start and an ellipsis.</summary>
-    public static string Of(string text) =>
-        text.Length <= Longest ? text : $"{text.AsSpan(0, char.IsHighSurrogate(text[Longest - 2]) ? Longest - 2 : Longest - 1)}…";
+    public static string Of(string text) => PlainText.Cut(text, Longest);
 
     /// <summary>The message with each quote shortened. Paths stay whole, because they show where the fault is.</summary>
     public static string InQuotes(string message)

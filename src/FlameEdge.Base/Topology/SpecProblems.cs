@@ -84,8 +84,7 @@ internal sealed class SpecProblems
     }
 
     /// <summary>Returns the text as one line, without passwords and control characters.</summary>
-    private static string Plain(string text) =>
-        Passwords.Hide(text.Any(char.IsControl) ? string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter)) : text);
+    private static string Plain(string text) => Passwords.Hide(PlainText.Of(text, ' '));
 
     /// <summary>Returns " (did you mean 'x'?)" with the nearest of <paramref name="candidates"/>, or an empty text.</summary>
     internal string Hint(string name, IEnumerable<string> candidates) =>

@@ -3,6 +3,7 @@ using System.IO.Enumeration;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Journal;
 using FlameEdge.Operating;
 using FlameEdge.Topology;

@@ -1,4 +1,3 @@
-using FlameEdge.Cli.Live;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Topology;

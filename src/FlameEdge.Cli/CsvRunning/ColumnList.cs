@@ -1,6 +1,6 @@
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
-using FlameEdge.Models.Description;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -31,12 +31,12 @@ internal static class ColumnList
         // If several columns are equally likely, the last is preferred, because most files end with the label.
         ColumnValues[] likely = [.. survey.Columns.Reverse().OrderByDescending(Rank)];
         ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MaxShown))];
-        var width = shown.Max(column => FaultText.Short(column.Name).Length);
+        var width = shown.Max(column => PlainText.Short(column.Name).Length);
         output.WriteLine($"The columns of {(survey.Paths is [var only] ? Path.GetFileName(only) : $"{survey.Paths.Count} files")}:");
         foreach (var column in shown)
         {
             var files = column.Files < survey.Paths.Count ? $" (in {column.Files} of the files)" : string.Empty;
-            output.WriteLine($"  {FaultText.Short(column.Name).PadRight(width)}   {Content(column)}{files}");
+            output.WriteLine($"  {PlainText.Short(column.Name).PadRight(width)}   {Content(column)}{files}");
         }
 
         if (likely.Length > shown.Length)
@@ -65,7 +65,7 @@ internal static class ColumnList
         {
             { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Empty } => column.WhyNoFeature,
             { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
-            { Texts.Count: 1 } => $"always {FaultText.Short(column.Texts.First())}",
+            { Texts.Count: 1 } => $"always {PlainText.Short(column.Texts.First())}",
             _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",
         };
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -32,7 +31,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
     public static string ClassList(ColumnValues column)
     {
         var classes = ClassesOf(column);
-        return $"{classes.Length} classes: {ShortList.Of(classes.Select(text => FaultText.Short(text)), most: 8)}";
+        return $"{classes.Length} classes: {ShortList.Of(classes.Select(text => PlainText.Short(text)), most: 8)}";
     }
 
     private static LabelChoice Number(ColumnValues label, bool isFound)
@@ -56,7 +55,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
         var classes = ClassesOf(label);
         if (classes.Length < 2)
         {
-            var held = classes is [var only] ? $"holds only '{FaultText.Short(only)}'" : "is empty";
+            var held = classes is [var only] ? $"holds only '{PlainText.Short(only)}'" : "is empty";
             throw Refusal(label, $"{held} in all files, so there is nothing to learn. Add other files, or name another column");
         }
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Watching;
 

@@ -1,4 +1,5 @@
 using FlameEdge.Cli.Output;
+using FlameEdge.Diagnostics;
 using FlameEdge.Watching;
 using Spectre.Console;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Watching;
 

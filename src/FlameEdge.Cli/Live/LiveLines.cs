@@ -1,5 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Cli.Output;
+using FlameEdge.Diagnostics;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;

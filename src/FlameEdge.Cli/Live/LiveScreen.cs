@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Watching;
 using Spectre.Console;
 using Spectre.Console.Rendering;

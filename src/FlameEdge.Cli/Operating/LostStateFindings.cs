@@ -1,7 +1,7 @@
 using FlameEdge.Agent;
-using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.LiteDb;
 
 namespace FlameEdge.Cli.Operating;

@@ -1,6 +1,6 @@
 using FlameEdge.Agent;
-using FlameEdge.Cli.Live;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Operating;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Agent;
-using FlameEdge.Cli.Live;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Operating;
 

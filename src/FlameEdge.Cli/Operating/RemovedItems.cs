@@ -1,6 +1,6 @@
 using FlameEdge.Agent.Configuration;
-using FlameEdge.Cli.Live;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Operating;

@@ -1,5 +1,5 @@
-using FlameEdge.Cli.Live;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;

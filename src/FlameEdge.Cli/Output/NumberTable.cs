@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Agent.Running;
-using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using Spectre.Console;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Cli.Live;
 using FlameEdge.Diagnostics;
 using Spectre.Console;
 using Spectre.Console.Rendering;

@@ -1,5 +1,5 @@
 using FlameEdge.Agent.Running;
-using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;

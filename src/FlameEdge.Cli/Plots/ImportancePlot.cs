@@ -1,5 +1,5 @@
 using FlameEdge.Agent.Running;
-using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using ScottPlot;
 

@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FlameEdge.Cli.Live;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry.Finding.Describing;
@@ -74,7 +73,7 @@ internal static class ProposalText
                     .Select(rule => $"{dataset.Name} raises an alarm when {rule.Text}.")
                     .Concat(FirstOf([.. RulesOfDevices(monitor)], dataset.Name))
             )
-            .Select(PlainText.Of);
+            .Select(static line => PlainText.Of(line));
 
     /// <summary>Writes the settings as JSON, with a line for each item.</summary>
     public static void WriteSettings(Proposal proposal, TextWriter output)

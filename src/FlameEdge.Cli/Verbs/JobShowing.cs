@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Learning;
-using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;

@@ -3,9 +3,9 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
-using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Reading;
+using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Verbs;

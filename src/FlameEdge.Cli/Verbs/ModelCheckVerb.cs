@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using FlameEdge.Agent;
-using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Output;
+using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Inspection;
 using FlameEdge.Writing;

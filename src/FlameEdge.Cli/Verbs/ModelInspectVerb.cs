@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json;
 using FlameEdge.Agent;
-using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
+using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Inspection;
 using FlameEdge.Writing;
 using Spectre.Console;

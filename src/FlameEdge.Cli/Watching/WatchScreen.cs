@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Watching;
 

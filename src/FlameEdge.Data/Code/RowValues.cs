@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FlameEdge.Models.Description;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Data.Code;
 
@@ -83,7 +83,7 @@ internal static class RowValues
     {
         var shown = value switch
         {
-            _ when CellOf(value) is { } cell => $"\"{FaultText.Short(cell)}\"",
+            _ when CellOf(value) is { } cell => $"\"{PlainText.Short(cell)}\"",
             JsonElement { ValueKind: JsonValueKind.Array } or JsonArray => "a JSON list",
             JsonElement or JsonObject => "a JSON object",
             _ => $"of the type {value?.GetType().Name}",

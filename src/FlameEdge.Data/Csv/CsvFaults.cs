@@ -16,20 +16,20 @@ internal static class CsvFaults
             names switch
             {
                 [var only] when !only.All(char.IsLetterOrDigit) => (DataText)(
-                    $"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; "
+                    $"there is no column '{PlainText.Short(name):shown}': each line is one field, such as '{PlainText.Short(only)}'; "
                     + $"remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}"
                 ),
                 ["column1", .., var last] when last == $"column{names.Count}" =>
-                    $"there is no column '{FaultText.Short(name):shown}': without a header, the columns are "
+                    $"there is no column '{PlainText.Short(name):shown}': without a header, the columns are "
                         + $"column1 to column{names.Count}; use these names, or name the header's line: csv: {{ header: 1 }}",
                 var columns
                     when columns.Any(CsvLayout.IsNumber)
                         && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
-                    $"there is no column '{FaultText.Short(name):shown}': the header has numbers in place of names "
-                        + $"('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, "
+                    $"there is no column '{PlainText.Short(name):shown}': the header has numbers in place of names "
+                        + $"('{PlainText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, "
                         + $"or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
                 var columns =>
-                    $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
+                    $"there is no column '{PlainText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
             }
         );
 

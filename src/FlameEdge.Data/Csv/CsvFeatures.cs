@@ -104,7 +104,7 @@ internal sealed record CsvFeatures(
         if (!s_kinds.Contains(feature.Kind))
         {
             throw new DatasetException(
-                $"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
+                $"feature '{feature.Column}': there is no kind '{PlainText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
             );
         }
 
@@ -221,7 +221,7 @@ internal sealed record CsvFeatures(
 
     private static string LeftOutText(Dictionary<string, string> leftOut)
     {
-        var reasons = leftOut.Take(8).Select(column => $"{FaultText.Short(column.Key)}: {column.Value}");
+        var reasons = leftOut.Take(8).Select(column => $"{PlainText.Short(column.Key)}: {column.Value}");
         return leftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", reasons)})";
     }
 

@@ -215,7 +215,7 @@ internal sealed class CsvLabels
         {
             throw SourceFile.Fault(
                 name,
-                $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. "
+                $"column '{label:shown}' holds {PlainText.Short(texts[odd])}, a measured value. "
                     + $"Add 'predict: number' to the job to learn it, or give 'bands' to learn classes"
             );
         }
@@ -226,7 +226,7 @@ internal sealed class CsvLabels
             var table = tables.First(table => table.Texts(label)!.Distinct.Contains(texts[odd]));
             throw SourceFile.Fault(
                 $"{table.Path}:{table.Texts(label)!.LineOf(table.Texts(label)!.Distinct.ToList().IndexOf(texts[odd]))}",
-                $"label {FaultText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: "
+                $"label {PlainText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: "
                     + $"classes: [{string.Join(", ", texts.Take(4).Select(Excerpt.Of))}]. "
                     + $"To learn a measured value, add 'predict: number' to the job"
             );

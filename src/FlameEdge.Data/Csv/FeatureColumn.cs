@@ -1,5 +1,6 @@
 using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -85,7 +86,7 @@ internal abstract class FeatureColumn(int width)
             {
                 throw SourceFile.Fault(
                     $"{table.Path}:{column.LineOf(code)}",
-                    $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
+                    $"column '{name:shown}': '{PlainText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
                 );
             }
         }

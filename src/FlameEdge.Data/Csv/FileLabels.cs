@@ -34,7 +34,7 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
             .Zip(places, column.Counts())
             .Where(found => found.First.Length > 0 && found.Second < 0)
             .Select(found =>
-                $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}."
+                $"{table.Name}: {found.Third} rows of '{PlainText.Short(found.First)}' are not scored; the model's classes are {known}."
             );
         return new([.. Enumerable.Range(0, table.Count).Select(row => places[column.Code(row)])], [.. unknown.Take(NamesShown)]);
     }

@@ -112,7 +112,7 @@ internal static class FormFinder
         {
             notes.Add(
                 $"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units "
-                    + $"({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))})."
+                    + $"({PlainText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))})."
             );
             row++;
         }
@@ -158,7 +158,7 @@ internal static class FormFinder
                 is { } twice
             ? throw SourceFile.Fault(
                 $"{path}:{layout.Records[Math.Max(0, at)].Line}",
-                $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one, "
+                $"column '{PlainText.Short(twice.Key)}' occurs twice in the header; rename one, "
                     + $"or if the file has no header, write csv: {{ header: none }}"
             )
             : [.. names];

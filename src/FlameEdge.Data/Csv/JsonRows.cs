@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
@@ -155,7 +154,7 @@ internal sealed class JsonRows
                 JsonTokenType.String => TextOf(ref cursor).Trim(),
                 JsonTokenType.StartObject or JsonTokenType.StartArray => throw SourceFile.Fault(
                     $"{cursor.Position}",
-                    $"'{FaultText.Short(name)}' holds further values inside; a row has numbers and texts only"
+                    $"'{PlainText.Short(name)}' holds further values inside; a row has numbers and texts only"
                 ),
                 _ => cursor.Raw(),
             };

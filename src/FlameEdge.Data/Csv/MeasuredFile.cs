@@ -97,7 +97,7 @@ internal sealed class MeasuredFile : IMeasuredRows
                     .Numbers.Where(column => Numbers(column) is null && !_calendar.ContainsKey(column))
                     .Concat(_columns.Texts.Where(column => Texts(column) is null))
                     .Select(column =>
-                        $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."
+                        $"{Name}: there is no column '{PlainText.Short(column)}' with values; it counts as missing in each row."
                     ),
                 .. _columns
                     .Numbers.Select(Numbers)
@@ -285,7 +285,7 @@ internal sealed class MeasuredFile : IMeasuredRows
             throw SourceFile.Fault(
                 path,
                 $"it lacks {absent.Length} of the model's {asked.Length} columns; "
-                    + $"there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
+                    + $"there is no '{PlainText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
             );
         }
     }

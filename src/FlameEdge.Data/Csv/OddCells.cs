@@ -1,4 +1,4 @@
-using FlameEdge.Models.Description;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Data.Csv;
 
@@ -18,7 +18,7 @@ internal sealed class OddCells
     {
         if (Count++ == 0)
         {
-            First = FaultText.Short(cell.Trim());
+            First = PlainText.Short(cell.Trim());
             Line = line;
         }
     }

@@ -257,7 +257,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     private static DatasetException NoStandardization(DatasetSpec dataset) =>
         Fault(
             dataset,
-            $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}"
+            $"there is no standardization '{PlainText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}"
         );
 
     // The agents' sums define the scale. If this process reads the same rows, it uses its own figures, which match version 6f28c15 to the

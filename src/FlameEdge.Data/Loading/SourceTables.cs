@@ -50,7 +50,7 @@ internal sealed class SourceTables(SharedCache cache, FetchedSources fetched)
             _ when source.HasSamples => SampleSources.Open(source, cache),
             _ when source.Own is { } own => FetchedSources.IsOfCode(source) ? fetched.Of<RowTable>(source) : ReadOwn(own, source),
             _ => throw new DatasetException(
-                $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
+                $"there is no source format '{PlainText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
             ),
         };
 

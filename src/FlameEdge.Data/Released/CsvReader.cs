@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Released;
 
@@ -89,7 +88,7 @@ internal sealed class CsvReader : IDisposable
             names.Add(this[i].ToString());
             if (!seen.Add(names[i]))
             {
-                throw Fault($"column '{FaultText.Short(names[i])}' occurs twice in the header; rename one");
+                throw Fault($"column '{PlainText.Short(names[i])}' occurs twice in the header; rename one");
             }
         }
 

@@ -178,7 +178,7 @@ internal sealed class CsvTable
             }
         }
 
-        throw SourceFile.Fault(Path, $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, Columns)}");
+        throw SourceFile.Fault(Path, $"there is no column '{PlainText.Short(name):shown}'{FaultText.ColumnHint(name, Columns)}");
     }
 
     private sealed record NumberColumn(int Index, bool IsStrict)
@@ -209,7 +209,7 @@ internal sealed class CsvTable
                 return IsStrict
                     ? throw SourceFile.Fault(
                         $"{path}:{reader.Line}",
-                        $"column '{name:shown}': '{FaultText.Short(field)}' is not a finite number (decimal point; an empty field is a missing value)"
+                        $"column '{name:shown}': '{PlainText.Short(field)}' is not a finite number (decimal point; an empty field is a missing value)"
                     )
                     : false;
             }

@@ -36,7 +36,7 @@ internal abstract class FeatureColumn(int width)
         if (!s_kinds.Contains(feature.Kind))
         {
             throw new DatasetException(
-                $"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
+                $"feature '{feature.Column}': there is no kind '{PlainText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
             );
         }
 
@@ -63,7 +63,7 @@ internal abstract class FeatureColumn(int width)
             {
                 throw SourceFile.Fault(
                     table.PlaceOf(column, code),
-                    $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
+                    $"column '{name:shown}': '{PlainText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
                 );
             }
         }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Released;
@@ -80,7 +79,7 @@ internal abstract class LabelClasses
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' holds {FaultText.Short(texts[odd])}, which is not a class; give bands to turn a measured value into classes"
+                $"label column '{label:shown}' holds {PlainText.Short(texts[odd])}, which is not a class; give bands to turn a measured value into classes"
             );
         }
 
@@ -140,7 +139,7 @@ internal abstract class LabelClasses
                 ? (int)number
                 : throw SourceFile.Fault(
                     table.Place(row),
-                    $"label {FaultText.Short(text)} is outside 0..{Count - 1}; correct the file or 'classes'"
+                    $"label {PlainText.Short(text)} is outside 0..{Count - 1}; correct the file or 'classes'"
                 );
         }
     }

@@ -58,7 +58,7 @@ internal sealed record VibrationSettings(
         {
             var setting = Array.Find(s_known, known => known.Name == name)
                 ?? throw new DatasetException(
-                    $"the vibration generator has no setting '{FaultText.Short(name)}'{FaultText.Hint(name, [.. s_known.Select(known => known.Name)])}"
+                    $"the vibration generator has no setting '{PlainText.Short(name)}'{FaultText.Hint(name, [.. s_known.Select(known => known.Name)])}"
                 );
             setting.Check(value);
         }

@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Notifying;
@@ -65,11 +65,8 @@ internal static class NotificationText
     }
 
     /// <summary>Reduces a text to one short line, without control characters or broken surrogate pairs.</summary>
-    public static string Plain(string text, int longest = LongestLine)
-    {
-        var letters = text.EnumerateRunes().Select(static letter => Rune.IsControl(letter) ? " " : letter.ToString());
-        return RetainedForm.Cut(string.Concat(letters), longest) ?? string.Empty;
-    }
+    public static string Plain(string text, int longest = LongestLine) =>
+        RetainedForm.Cut(PlainText.Of(text, ' '), longest) ?? string.Empty;
 
     /// <summary>The start of a text, for a title or a list.</summary>
     public static string Brief(string text) => RetainedForm.Cut(Plain(text), LongestBrief) ?? string.Empty;

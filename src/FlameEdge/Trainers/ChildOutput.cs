@@ -86,7 +86,7 @@ internal sealed class ChildOutput(Action<string> log, TimeProvider time)
     private bool EndLine(List<byte> line, Queue<string> kept)
     {
         var text = Encoding.UTF8.GetString([.. line.Take(LongestLine)]) + (line.Count > LongestLine ? "…" : "");
-        text = Passwords.Hide(string.Concat(text.Select(static letter => char.IsControl(letter) ? ' ' : letter))).TrimEnd();
+        text = Passwords.Hide(PlainText.Of(text, ' ')).TrimEnd();
         line.Clear();
         lock (_gate)
         {

@@ -15,20 +15,6 @@ internal static class FaultText
         DataText.Of(Hint(name, columns), "; the log of the gateway lists the file's columns");
 
     /// <summary>The first names, each in quotes.</summary>
-    public static string Listed(IEnumerable<string> names, int most = 12) => ShortList.Of(names.Select(name => $"'{Short(name)}'"), most);
-
-    /// <summary>Shortens a text from a file to one printable line for a message.</summary>
-    public static string Short(ReadOnlySpan<char> text)
-    {
-        var shown = text[..Math.Min(text.Length, 40)].ToArray();
-        for (var i = 0; i < shown.Length; i++)
-        {
-            if (char.IsControl(shown[i]) || char.IsSurrogate(shown[i]))
-            {
-                shown[i] = '?';
-            }
-        }
-
-        return text.Length > 40 ? $"{new string(shown)}…" : new string(shown);
-    }
+    public static string Listed(IEnumerable<string> names, int most = 12) =>
+        ShortList.Of(names.Select(name => $"'{PlainText.Short(name)}'"), most);
 }

@@ -37,7 +37,7 @@ internal static class IgnoredColumns
             return null;
         }
 
-        var name = FaultText.Short(unknown);
+        var name = PlainText.Short(unknown);
         var hint = FaultText.Hint(unknown, known);
         return areAll
             ? throw new DatasetException($"ignore: no file has a column '{name}'{hint}")

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
@@ -24,7 +25,7 @@ internal sealed class OutputNames(IEnumerable<string> listed)
         var shared = classes.Index().Where(own => All.Contains(own.Item, StringComparer.Ordinal));
         var isMoved = shared.Any(own => All.ElementAtOrDefault(own.Index) != own.Item);
         return !AreIndices && isMoved && classes.Except(All, StringComparer.Ordinal).FirstOrDefault() is { } unknown
-            ? $"does not know the class '{FaultText.Short(unknown)}': it has {FaultText.Listed(All)}"
+            ? $"does not know the class '{PlainText.Short(unknown)}': it has {FaultText.Listed(All)}"
             : null;
     }
 }

@@ -1,3 +1,5 @@
+using FlameEdge.Diagnostics;
+
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Converts the author's names to valid topic levels, and rejects two names that would become the same.</summary>
@@ -25,7 +27,7 @@ internal sealed class Naming(SpecProblems problems)
         {
             problems.Add(
                 scalar,
-                $"{kind} '{Visible(scalar.Text)}' is not valid as a topic level: it has a wildcard or a control character; {Rule}"
+                $"{kind} '{PlainText.Of(scalar.Text)}' is not valid as a topic level: it has a wildcard or a control character; {Rule}"
             );
             return LocatedName.Of(scalar);
         }
@@ -41,7 +43,7 @@ internal sealed class Naming(SpecProblems problems)
         var text = scalar.Text;
         if (SafeName.From(text) is not { } name)
         {
-            problems.Add(scalar, $"{kind} '{Visible(text)}' is not valid as a topic level; {Rule}");
+            problems.Add(scalar, $"{kind} '{PlainText.Of(text)}' is not valid as a topic level; {Rule}");
             return LocatedName.Of(scalar);
         }
 
@@ -49,14 +51,14 @@ internal sealed class Naming(SpecProblems problems)
         {
             if (name != text)
             {
-                problems.Note($"'{Visible(text)}' becomes '{name}' ({kind})");
+                problems.Note($"'{PlainText.Of(text)}' becomes '{name}' ({kind})");
             }
         }
         else if (_originals[(kind, name)] != text)
         {
             problems.Add(
                 scalar,
-                $"{kind} '{Visible(text)}' and '{Visible(_originals[(kind, name)])}' would both become '{name}'; rename one of them"
+                $"{kind} '{PlainText.Of(text)}' and '{PlainText.Of(_originals[(kind, name)])}' would both become '{name}'; rename one of them"
             );
         }
 
@@ -68,6 +70,4 @@ internal sealed class Naming(SpecProblems problems)
 
     private static string Rule =>
         $"use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}";
-
-    private static string Visible(string text) => string.Concat(text.Select(letter => char.IsControl(letter) ? '?' : letter));
 }

@@ -3,7 +3,6 @@ using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -47,7 +46,7 @@ internal sealed class LabelSurvey
     public IEnumerable<FileDoubt> Doubts =>
         _codes
             .Select(static one =>
-                one.Counts.ToldClass() is { } told ? Doubt(one.Name, $"it marks rows of '{FaultText.Short(told)}'") : null
+                one.Counts.ToldClass() is { } told ? Doubt(one.Name, $"it marks rows of '{PlainText.Short(told)}'") : null
             )
             .OfType<FileDoubt>()
             .Concat(_numbers.Where(static one => one.Correlation.IsCopy).Select(static one => Doubt(one.Name, "it differs only in scale")));

@@ -120,7 +120,7 @@ internal sealed class SiteSurvey
     private static long RowsOf(DataReport report, string name) =>
         report.Classes.Where(found => found.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).Sum(static found => found.Rows);
 
-    private static string Some(List<string> names) => ShortList.Of(names.Select(static name => FaultText.Short(name)), most: 6);
+    private static string Some(List<string> names) => ShortList.Of(names.Select(static name => PlainText.Short(name)), most: 6);
 
     private long MostOf(string name) => _sites.Max(site => RowsOf(site.Report, name));
 }

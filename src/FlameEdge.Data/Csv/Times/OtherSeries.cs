@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Times;
@@ -47,7 +48,7 @@ internal sealed class OtherSeries
     public IEnumerable<string> Warnings()
     {
         var count = Enumerable.Range(0, _table.Count).Count(Contains);
-        var own = _conditions.Select(static one => $"'{FaultText.Short(one.Column.Name)}' is \"{FaultText.Short(one.Chosen.Value)}\"");
+        var own = _conditions.Select(static one => $"'{PlainText.Short(one.Column.Name)}' is \"{PlainText.Short(one.Chosen.Value)}\"");
         var reason = $"The model has learned only from rows whose {string.Join(" and ", own)}.";
         return _isOtherThroughout ? [$"{_table.Name}: all rows belong to other series, but they get predictions anyway. {reason}"]
             : count == 0 ? []

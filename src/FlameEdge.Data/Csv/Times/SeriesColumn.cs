@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Times;
 
@@ -80,13 +79,13 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     /// <summary>Advice on how to choose a series in a job, or on how to prepare a file for prediction.</summary>
     public DataText Advice(bool isPredicted)
     {
-        DataText name = $"Column '{FaultText.Short(Name):shown}' tells the series apart.";
+        DataText name = $"Column '{PlainText.Short(Name):shown}' tells the series apart.";
         if (isPredicted)
         {
             return $"{name} Give a file with the rows of one series";
         }
 
-        var shown = Values.Where(static value => value.Length > 0).Take(ValuesShown).Select(static value => FaultText.Short(value));
+        var shown = Values.Where(static value => value.Length > 0).Take(ValuesShown).Select(static value => PlainText.Short(value));
         var first = shown.First();
         var values = string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty);
         DataText where = $"rows: {{ where: {{ {Name:shown}: {first} }} }}";

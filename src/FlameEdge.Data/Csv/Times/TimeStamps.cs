@@ -96,7 +96,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     {
         var name = string.Join("' and '", columns);
         return TextOf([.. columns.Select(table.Texts).OfType<TextColumn>()], row).Trim() is { Length: > 0 } text
-            ? (DataText)$"column '{name:shown}' holds \"{FaultText.Short(text)}\", which is not a time"
+            ? (DataText)$"column '{name:shown}' holds \"{PlainText.Short(text)}\", which is not a time"
             : $"column '{name:shown}' holds no time";
     }
 

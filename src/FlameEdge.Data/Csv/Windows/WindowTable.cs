@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -41,7 +42,7 @@ internal sealed class WindowTable : RowTable
     public override int[] RowsWith(string column, string value)
     {
         var rows = Samples.RowsWith(column, value);
-        return rows.Length == 0 ? [] : WindowsOf(row => Array.BinarySearch(rows, row) >= 0, $"part '{FaultText.Short(value)}'");
+        return rows.Length == 0 ? [] : WindowsOf(row => Array.BinarySearch(rows, row) >= 0, $"part '{PlainText.Short(value)}'");
     }
 
     /// <inheritdoc/>

@@ -2,7 +2,6 @@ using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Finding;
 
@@ -211,8 +210,8 @@ internal sealed class RecordingFile
         );
         var left = columns
             .Where(static group => group.Key is not null)
-            .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})"))
-            .Concat(hex.Select(static name => $"'{FaultText.Short(name)}' (hexadecimal; convert it to decimal numbers)"))
+            .SelectMany(static group => group.Select(column => $"'{PlainText.Short(column.Name)}' ({group.Key})"))
+            .Concat(hex.Select(static name => $"'{PlainText.Short(name)}' (hexadecimal; convert it to decimal numbers)"))
             .ToList();
         if (left.Count > 0)
         {

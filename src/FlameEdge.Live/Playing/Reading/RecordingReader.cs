@@ -1,7 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -104,7 +103,7 @@ internal sealed class RecordingReader
             var name = file.Device is null ? own : TextOf(part, file.Device, row);
             if (times[row] is not { } time)
             {
-                cells.Add(file.Times.Columns[0], LeftOut, 1, part.LineOf(row), FaultText.Short(TextOf(part, file.Times.Columns[0], row)));
+                cells.Add(file.Times.Columns[0], LeftOut, 1, part.LineOf(row), PlainText.Short(TextOf(part, file.Times.Columns[0], row)));
             }
             else if (name.Length == 0 && file.Device is not null)
             {
@@ -149,7 +148,7 @@ internal sealed class RecordingReader
         {
             if (TextOf(part, column.Name, row) is var mark && column.IsBad(mark))
             {
-                cells.Add(column.Name, "such rows, whose values count as missing", 1, part.LineOf(row), FaultText.Short(mark));
+                cells.Add(column.Name, "such rows, whose values count as missing", 1, part.LineOf(row), PlainText.Short(mark));
                 values = [.. values.Select((value, field) => (column.Field ?? _fields[field]) == _fields[field] ? double.NaN : value)];
             }
         }

@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry.Finding;
 
@@ -71,7 +72,7 @@ internal sealed class ExportReader(CsvTable sample, ExportColumns columns, Recor
             if (found is not { } shown || cells[columns.Tag].Length == 0)
             {
                 var at = found is null ? clock : columns.Tag;
-                _odd.Add(sample.Columns[at], "such rows, which are left out", 1, line, FaultText.Short(cells[at]));
+                _odd.Add(sample.Columns[at], "such rows, which are left out", 1, line, PlainText.Short(cells[at]));
                 continue;
             }
 
@@ -116,7 +117,7 @@ internal sealed class ExportReader(CsvTable sample, ExportColumns columns, Recor
             "such rows, whose values count as missing",
             1,
             line,
-            FaultText.Short(cells[columns.Quality])
+            PlainText.Short(cells[columns.Quality])
         );
         return string.Empty;
     }

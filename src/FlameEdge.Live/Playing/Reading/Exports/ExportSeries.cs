@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Live.Playing.Reading.Exports;
@@ -69,7 +70,7 @@ internal sealed class ExportSeries(string tag, string measurement, string[] keys
                 ? (missing.Contains(number) ? double.NaN : number, 0)
                 : throw SourceFile.Fault(
                     $"{path}:{line}",
-                    $"'{FaultText.Short(Tag)}' holds \"{cell}\", but earlier values are in {_unit}; "
+                    $"'{PlainText.Short(Tag)}' holds \"{cell}\", but earlier values are in {_unit}; "
                         + $"export plain numbers (in Grafana, turn off 'Formatted data')"
                 );
         }

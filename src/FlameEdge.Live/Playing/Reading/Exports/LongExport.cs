@@ -1,7 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing.Reading.Exports;
@@ -114,7 +113,7 @@ internal sealed class LongExport : IDisposable
             .Any(static column => column is { IsYesNo: false } && ColumnUse.WhyNot(column) is null);
 
     private static string Quoted(IEnumerable<string> names) =>
-        RecordingRemarks.ListOf(names.Distinct(StringComparer.Ordinal).Select(static name => $"'{FaultText.Short(name)}'"));
+        RecordingRemarks.ListOf(names.Distinct(StringComparer.Ordinal).Select(static name => $"'{PlainText.Short(name)}'"));
 
     private void Read(ExportRecords records, ExportUse use)
     {
