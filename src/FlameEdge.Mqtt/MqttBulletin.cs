@@ -128,13 +128,11 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     /// <summary>Passes a message to the watchers of its topic.</summary>
     internal void Deliver(Bulletin notice)
     {
-        // Only the agent that is asked reads a request of 0.4.0. For other watchers it just makes the answer count as news.
-        var isHidden = RepeatRequest.Is(notice) && notice.Topic != BulletinTopic.OfFleet(session.Agent, BulletinKind.Birth);
         lock (_gate)
         {
             foreach (var watcher in _watchers)
             {
-                if (watcher.Topic.Covers(notice.Topic) && watcher.IsNews(notice) && !isHidden)
+                if (watcher.Topic.Covers(notice.Topic) && watcher.IsNews(notice))
                 {
                     watcher.Notices.Writer.TryWrite(notice);
                 }
@@ -272,7 +270,6 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
                 _last.TryGetValue(notice.Topic, out var known)
                 && known.Json.Span.SequenceEqual(notice.Json.Span)
                 && known.Signature == notice.Signature
-                && !RepeatRequest.Is(notice)
             )
             {
                 return false;

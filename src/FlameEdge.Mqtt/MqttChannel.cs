@@ -57,6 +57,7 @@ internal sealed partial class MqttChannel
         _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed)
         {
             PeerReconnected = RepeatPresence,
+            Logger = logger,
         };
         _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Listeners) : null;
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
@@ -104,8 +105,6 @@ internal sealed partial class MqttChannel
 
     bool IPacketPort.IsReceiving => !AvoidsBroker && _session.Bulk.IsReceiving;
 
-    TimeSpan IPacketPort.Silence => AvoidsBroker ? TimeSpan.MaxValue : _session.Bulk.Silence;
-
     // All channels share half of the broker's queue for this client. The other half is for answers, and for packets that were granted
     // before another sender joined.
     (int Packets, long Bytes) IPacketPort.Room
@@ -134,6 +133,7 @@ internal sealed partial class MqttChannel
 
         _note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
         {
+            Protocol = Protocol.Number,
             Peer = IsDirect ? await _session.Direct.ListenAsync(cancellationToken) : null,
             Replica = card.Replica,
             Data = card.Data,
@@ -378,7 +378,7 @@ internal sealed partial class MqttChannel
         }
     }
 
-    // The nodes of a cluster often lack a retained message, and older programs ask no questions. So they get a repeat without one.
+    // The nodes of a cluster often lack a retained message, so peers get a repeat before they ask.
     private void RepeatPresence()
     {
         if (_isJoined && _session.Options.IsCluster)

@@ -61,7 +61,7 @@ internal sealed class TopicScheme
     public string AnyAlive() => $"{_prefix}/fleet/{Any}/alive";
 
     /// <summary>The topic of a job or fleet message, or the filter for such messages of all agents.</summary>
-    /// <remarks>The problems are below <c>live</c>, where the rights of 0.4.0 let controllers write and people read.</remarks>
+    /// <remarks>The problems are below <c>live</c>, where controllers may write and people may read.</remarks>
     public string Notice(BulletinTopic topic) =>
         topic.Kind == BulletinKind.Problems ? $"{_prefix}/live/{BulletinTopic.WholeFleet}/problems"
         : topic.Job is { } job ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"

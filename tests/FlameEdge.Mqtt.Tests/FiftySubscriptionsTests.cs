@@ -8,7 +8,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>A fleet is larger than the broker's limit of subscriptions. Questions are lost, as older programs answer none.</summary>
+/// <summary>A fleet is larger than the broker's limit of subscriptions. Questions for presence are lost.</summary>
 [Trait("group", "broker")]
 [Collection(VirtualClock.Alone)]
 public sealed class FiftySubscriptionsTests : IAsyncLifetime

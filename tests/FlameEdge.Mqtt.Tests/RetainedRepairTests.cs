@@ -32,23 +32,6 @@ public sealed class RetainedRepairTests
     }
 
     [Fact]
-    public async Task A_reader_gets_the_answer_to_the_request_of_a_released_controller_and_not_the_request()
-    {
-        await using var broker = await Mosquitto.StartAsync();
-        await using var agent = await ConnectAsync(broker.Port, "gw-1");
-        await using var controller = await ConnectAsync(broker.Port, "controller");
-        var request = new Bulletin(BulletinTopic.OfFleet(agent.Agent, BulletinKind.Alive), RepeatRequest.Json);
-        await using var signs = controller.Bulletin.WatchAsync(request.Topic, Token).GetAsyncEnumerator(Token);
-        await signs.MoveNextAsync().AsTask().WaitAsync(Seat.Bound, Token);
-        var sign = signs.Current.Json.ToArray();
-
-        await controller.PublishAsync("flameedge/fleet/gw-1/alive", request.Json, retain: false, Token);
-
-        await signs.MoveNextAsync().AsTask().WaitAsync(Seat.Bound, Token);
-        Assert.Equal(sign, signs.Current.Json.ToArray());
-    }
-
-    [Fact]
     public async Task A_request_uses_only_its_own_topic_and_an_unchanged_answer_is_news()
     {
         await using var broker = await Mosquitto.StartAsync();

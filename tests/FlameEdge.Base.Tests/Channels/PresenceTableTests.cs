@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
@@ -14,6 +15,7 @@ public sealed class PresenceTableTests
     private static readonly PresenceOptions s_options = new();
     private readonly FakeTimeProvider _time = new();
     private readonly List<string> _happened = [];
+    private readonly TestLog _log = new();
     private readonly PresenceTable _table;
 
     public PresenceTableTests() =>
@@ -23,7 +25,10 @@ public sealed class PresenceTableTests
             _time,
             peer => _happened.Add($"+{peer.Worker}#{peer.Incarnation}"),
             worker => _happened.Add($"-{worker}")
-        );
+        )
+        {
+            Logger = _log.CreateLogger("presence"),
+        };
 
     [Theory]
     [InlineData(true)]
@@ -33,6 +38,24 @@ public sealed class PresenceTableTests
         Post(aliveFirst ? [Online("a", 1), Here("a", 1)] : [Here("a", 1), Online("a", 1)]);
 
         Assert.Equal(["+trainer_0#1"], _happened);
+    }
+
+    [Theory]
+    [InlineData("", "trainer_0")]
+    [InlineData(",\"protocol\":1000", "aggregator_0")]
+    public void A_worker_with_another_protocol_is_named_once_and_is_there_only_after_the_upgrade(string protocol, string older)
+    {
+        var json = System.Text.Encoding.UTF8.GetBytes($$"""{"session":"b","incarnation":2,"samples":3{{protocol}}}""");
+        Action other = () => _table.Here(s_device, s_worker, PresenceJson.ReadHere(json));
+        Post([Online("a", 1), Here("a", 1), other]);
+        Assert.Empty(_log.Lines);
+
+        Post([Online("b", 1), other, Online("b", 2)]);
+        Assert.Equal(["+trainer_0#1", "-trainer_0"], _happened);
+        Assert.Contains($"Upgrade FlameEdge where {older} runs", Assert.Single(_log.Warnings), StringComparison.Ordinal);
+
+        Post([Online("c", 1), Here("c", 3)]);
+        Assert.Equal(["+trainer_0#1", "-trainer_0", "+trainer_0#3"], _happened);
     }
 
     [Fact]
@@ -142,7 +165,7 @@ public sealed class PresenceTableTests
     public void A_worker_on_another_device_than_planned_is_not_seen()
     {
         _table.Alive(new AgentId("elsewhere"), new AliveNote("a", 1, AliveNote.Online));
-        _table.Here(new AgentId("elsewhere"), s_worker, new HereNote("a", 1, 0));
+        _table.Here(new AgentId("elsewhere"), s_worker, Note("a", 1));
 
         Assert.Empty(_happened);
     }
@@ -234,7 +257,7 @@ public sealed class PresenceTableTests
 
         Assert.Equal(["+trainer_0#1", "+trainer_0#1"], _happened);
 
-        Action Chooses(string replica) => () => _table.Here(s_device, s_worker, new HereNote("a", 1, 0) { Replica = new(replica) });
+        Action Chooses(string replica) => () => _table.Here(s_device, s_worker, Note("a", 1) with { Replica = new(replica) });
     }
 
     private static void Post(Action[] notes)
@@ -250,5 +273,7 @@ public sealed class PresenceTableTests
 
     private Action Lost(string session, int connection) => () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Lost));
 
-    private Action Here(string session, long incarnation) => () => _table.Here(s_device, s_worker, new HereNote(session, incarnation, 0));
+    private Action Here(string session, long incarnation) => () => _table.Here(s_device, s_worker, Note(session, incarnation));
+
+    private static HereNote Note(string session, long incarnation) => new(session, incarnation, 0) { Protocol = Protocol.Number };
 }

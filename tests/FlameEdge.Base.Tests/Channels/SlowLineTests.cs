@@ -37,9 +37,9 @@ public sealed class SlowLineTests : IAsyncDisposable
     [Fact]
     public void While_other_bytes_come_nothing_is_asked_for_twice()
     {
-        _port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.IsReceiving = true;
 
-        Pass(TimeSpan.FromSeconds(9));
+        Pass(TimeSpan.FromSeconds(59));
 
         Assert.Single(_port.Requests);
     }
@@ -47,9 +47,9 @@ public sealed class SlowLineTests : IAsyncDisposable
     [Fact]
     public void But_not_for_ever()
     {
-        _port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.IsReceiving = true;
 
-        Pass(TimeSpan.FromSeconds(11));
+        Pass(TimeSpan.FromSeconds(61));
 
         Assert.Equal(2, _port.Requests.Count);
     }
@@ -57,8 +57,6 @@ public sealed class SlowLineTests : IAsyncDisposable
     [Fact]
     public void On_a_silent_line_it_is_asked_for_after_a_second()
     {
-        _port.Silence = TimeSpan.FromSeconds(5);
-
         Pass(TimeSpan.FromSeconds(1.2));
 
         Assert.Equal(2, _port.Requests.Count);
@@ -67,7 +65,7 @@ public sealed class SlowLineTests : IAsyncDisposable
     [Fact]
     public void What_was_overtaken_is_lost()
     {
-        _port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.IsReceiving = true;
         Take(Offer with { Kind = PacketKind.Chunk, ChunkIndex = 1 }, new byte[100]);
 
         Pass(TimeSpan.FromSeconds(1.2));
@@ -136,7 +134,7 @@ public sealed class SlowLineTests : IAsyncDisposable
 
         public int MaximumPacketBytes => int.MaxValue;
 
-        public TimeSpan Silence { get; set; }
+        public bool IsReceiving { get; set; }
 
         public ConcurrentQueue<PacketHeader> Requests { get; } = [];
 
@@ -145,7 +143,7 @@ public sealed class SlowLineTests : IAsyncDisposable
         public ValueTask SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken)
         {
             var header = PacketHeader.Read(packet.ToArray(), out _);
-            if (header.Kind == PacketKind.Request)
+            if (header.Kind is PacketKind.Request or PacketKind.Probe)
             {
                 Requests.Enqueue(header);
             }

@@ -40,6 +40,10 @@ internal sealed record AliveNote(string Session, int Connection, string State)
 /// <param name="Samples">Number of rows that it learns from.</param>
 internal sealed record HereNote(string Session, long Incarnation, long Samples)
 {
+    /// <summary>The worker's <see cref="Diagnostics.Protocol.Number"/>. A worker with another number never counts as present.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Protocol { get; init; }
+
     /// <summary>The address at which its agent accepts connections from other agents.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PeerAddress? Peer { get; init; }

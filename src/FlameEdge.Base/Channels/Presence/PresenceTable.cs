@@ -1,4 +1,7 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Channels.Presence;
 
@@ -11,7 +14,7 @@ namespace FlameEdge.Channels.Presence;
 /// changed session starts a grace period, which ends with a departure unless the same or a newer run appears. If a newer run appears while
 /// the older one counts as present, there is an arrival without a departure.
 /// </remarks>
-internal sealed class PresenceTable(
+internal sealed partial class PresenceTable(
     ChannelEndpoint endpoint,
     PresenceOptions options,
     TimeProvider time,
@@ -26,6 +29,9 @@ internal sealed class PresenceTable(
 
     /// <summary>Called when a peer's agent is online with a new connection. A quick reconnect causes no arrival.</summary>
     internal Action? PeerReconnected { get; init; }
+
+    /// <summary>Gets a warning for each run of a peer that has another protocol number.</summary>
+    internal ILogger Logger { get; init; } = NullLogger.Instance;
 
     /// <summary>
     /// Records a worker's note; null means that it was deleted. Ignored if the plan does not put this worker on this agent.
@@ -207,7 +213,11 @@ internal sealed class PresenceTable(
 
     private void Review(WorkerId worker, Entry entry)
     {
-        if (entry.Note is { } note && IsUp(entry))
+        if (entry.Note is { Protocol: not Protocol.Number } other && IsUp(entry))
+        {
+            Refuse(worker, entry, other);
+        }
+        else if (entry.Note is { } note && IsUp(entry))
         {
             if (entry is { IsHereConfirmed: true, IsAliveConfirmed: true })
             {
@@ -231,6 +241,21 @@ internal sealed class PresenceTable(
             {
                 Doubt(worker, entry, options.LostGrace);
             }
+        }
+    }
+
+    private void Refuse(WorkerId worker, Entry entry, HereNote note)
+    {
+        if (entry.Present is not null)
+        {
+            Depart(worker, entry);
+        }
+
+        if (entry.RefusedSession != note.Session)
+        {
+            entry.RefusedSession = note.Session;
+            var older = note.Protocol < Protocol.Number ? worker : endpoint.Self;
+            LogRefused(Logger, endpoint.Self.Value, Protocol.Number, worker.Value, note.Protocol, older.Value);
         }
     }
 
@@ -265,6 +290,12 @@ internal sealed class PresenceTable(
         departed(worker);
     }
 
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Self} (protocol {Own}) cannot train with {Peer} (protocol {Other}). Upgrade FlameEdge where {Older} runs, and start it again."
+    )]
+    private static partial void LogRefused(ILogger logger, string self, int own, string peer, int other, string older);
+
     private sealed class Entry(AgentId agent)
     {
         public AgentId Agent { get; } = agent;
@@ -274,6 +305,8 @@ internal sealed class PresenceTable(
         public long Newest { get; set; }
 
         public Peer? Present { get; set; }
+
+        public string? RefusedSession { get; set; }
 
         public bool IsHereConfirmed { get; set; }
 

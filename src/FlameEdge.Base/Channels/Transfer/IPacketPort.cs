@@ -25,12 +25,6 @@ internal interface IPacketPort
     (int Packets, long Bytes) Room => (int.MaxValue, long.MaxValue);
 
     /// <summary>
-    /// The time since any bytes arrived on the bulk path, even a part of a packet. On a slow link, requested chunks are more likely late
-    /// than lost.
-    /// </summary>
-    TimeSpan Silence => TimeSpan.MaxValue;
-
-    /// <summary>
     /// Sends a packet to a worker, or to all workers of the other role if <paramref name="to"/> is null. Completes when the packet's memory
     /// is no longer needed. A lost packet is not an error.
     /// </summary>

@@ -325,14 +325,7 @@ internal sealed class Inbox(
     private void Inquire(Incoming incoming)
     {
         incoming.WaitLonger();
-        if (incoming.CanProbe)
-        {
-            answer(incoming.From, AnswerTo(incoming.Offer, PacketKind.Probe, 0) with { ChunkIndex = incoming.Requests }, []);
-        }
-        else
-        {
-            Resume(incoming);
-        }
+        answer(incoming.From, AnswerTo(incoming.Offer, PacketKind.Probe, 0) with { ChunkIndex = incoming.Requests }, []);
     }
 
     private void Resume(Incoming incoming)

@@ -18,9 +18,6 @@ internal sealed class Incoming : IDisposable
     private const int MinWindow = 2;
     private const int MaximumStallFactor = 10;
 
-    // Chunks count as lost only after a pause that is several times the link's usual time for a chunk.
-    private const int UsualPauses = 4;
-
     // A chunk of 256 KiB takes 21 s at 12 KB/s.
     private static readonly TimeSpan s_longestPacket = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_ratePeriod = TimeSpan.FromSeconds(1);
@@ -91,9 +88,6 @@ internal sealed class Incoming : IDisposable
     /// <summary>The number of requests so far.</summary>
     public int Requests { get; private set; }
 
-    /// <summary>True if the sender can show whether chunks are late or lost. Senders up to f62a8d4f cannot.</summary>
-    public bool CanProbe => (Offer.Flags & PacketHeader.ProbeFlag) != 0;
-
     /// <summary>When a chunk last arrived (a timestamp).</summary>
     public long ProgressAt { get; private set; }
 
@@ -105,15 +99,13 @@ internal sealed class Incoming : IDisposable
 
     /// <summary>
     /// True if no chunk has arrived for so long that the requested ones may be lost. The timeout is longer while other bytes arrive and
-    /// no chunk was skipped, because the chunks are then probably queued. A probe is cheap, so it needs less caution.
+    /// no chunk was skipped, because the chunks are then probably queued.
     /// </summary>
     public bool IsStalled(IPacketPort port)
     {
-        var isInLine = (port.IsReceiving || (!CanProbe && port.Silence < _options.StallAfter)) && !IsOvertaken;
-        var usual = CanProbe ? _stallAfter : Max(_stallAfter, UsualPauses * port.Pace);
-        var patience = isInLine ? usual * MaximumStallFactor : usual;
-        return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt))
-            >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
+        var isInLine = port.IsReceiving && !IsOvertaken;
+        var patience = isInLine ? Max(_stallAfter * MaximumStallFactor, s_longestPacket) : _stallAfter;
+        return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt)) >= patience;
     }
 
     // Chunks arrive in order, so a missing chunk before a received one was dropped.

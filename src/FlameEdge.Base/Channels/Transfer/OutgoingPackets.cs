@@ -28,16 +28,12 @@ internal readonly struct OutgoingPackets(long incarnation, ulong floor)
     public Outbound Offer(Outgoing message, Target? to)
     {
         var header = Header(PacketKind.Offer, message, to);
-        header = header with { Flags = (byte)(header.Flags | PacketHeader.ProbeFlag) };
         return message.ChunkCount > 0
             ? new(to?.Worker, header, new(message.Message.Head), IsBulk: false)
             : new(to?.Worker, header with { HeadBytes = 0, BodyBytes = message.Bytes, ChunkCount = 1 }, default, IsBulk(message));
     }
 
-    /// <summary>
-    /// A chunk, or a message of one packet as a whole. A receiver of an earlier release would deliver it twice if it came as a chunk and as
-    /// a late packet.
-    /// </summary>
+    /// <summary>A chunk, or a message of one packet as a whole.</summary>
     public Outbound Chunk(Outgoing message, int index, Target? to) =>
         message.ChunkCount == 0
             ? Whole(message, to)

@@ -168,10 +168,6 @@ internal sealed class OutgoingTransfers(
             case PacketKind.Probe:
                 message.Probed(target, header.ChunkIndex);
                 break;
-            case PacketKind.Request when message.ChunkCount == 0 && target.IsHeld:
-                // A receiver of an earlier release still waits for the offered chunk after the packet has come as a whole.
-                post(Packets.Gone(from, header));
-                return;
             case PacketKind.Request when message.IsLarge && header.ChunkCount == message.OfferedCount && header.Sequence > target.Sequence:
                 target.Sequence = header.Sequence;
                 List<int> lost = [];

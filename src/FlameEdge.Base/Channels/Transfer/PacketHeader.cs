@@ -36,9 +36,6 @@ internal readonly record struct PacketHeader
     /// <summary>Flag of a request that also lists what got lost.</summary>
     public const byte RepairFlag = 1;
 
-    /// <summary>In an offer: the sender answers probes.</summary>
-    internal const byte ProbeFlag = 2;
-
     private const uint Magic = 0x48434546; // "FECH"
     private const byte Version = 1;
     private const int ChecksumOffset = 88;
