@@ -44,7 +44,7 @@ public sealed record LiveState
     /// <summary><c>true</c> if the agent uses a broker cluster, which keeps no requests for the agent. Missing otherwise.</summary>
     public bool? Cluster { get; init; }
 
-    /// <summary><c>true</c> if answers and commands may name their sender with <c>by</c>. Older agents refuse that.</summary>
+    /// <summary>Always <c>true</c>: answers and commands may name their sender with <c>by</c>.</summary>
     public bool? TakesNames { get; init; }
 
     /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>
@@ -278,7 +278,7 @@ internal sealed record LiveModel
     /// <summary>A newer model that is on trial.</summary>
     public LiveTrial? Trial { get; init; }
 
-    /// <summary>The monitor's last votes on a job's models, the newest first. Missing from agents up to 0.4.0.</summary>
+    /// <summary>The monitor's last votes on a job's models, the newest first.</summary>
     public IReadOnlyList<LiveVerdict>? Verdicts { get; init; }
 
     /// <summary>Classes that the model knows.</summary>

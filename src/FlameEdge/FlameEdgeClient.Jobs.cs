@@ -101,7 +101,7 @@ public sealed partial class FlameEdgeClient
     /// <summary>Lists the versions of a job's results with their time and score, each result's newest first.</summary>
     /// <param name="job">Name of the job.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    /// <returns>The versions, whose names <see cref="FetchModelAsync"/> takes. A controller before 0.4.0 lists none.</returns>
+    /// <returns>The versions, whose names <see cref="FetchModelAsync"/> takes.</returns>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public async Task<IReadOnlyList<JobVersion>> ListVersionsAsync(string job, CancellationToken cancellationToken = default)

@@ -330,7 +330,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await CallerThread.LeaveAsync();
         var session = await _connection.OpenAsync(cancellationToken).ConfigureAwait(false);
         var controller = await _connection.ControllerAsync(session, cancellationToken).ConfigureAwait(false);
-        return new(session, controller, Options.Timeout) { Names = OptionNames.Client };
+        return new(session, controller.Name, Options.Timeout) { Names = OptionNames.Client, Mismatch = controller.Mismatch };
     }
 
     private async IAsyncEnumerable<T> StreamAsync<T>(

@@ -51,20 +51,18 @@ public class HistoryTests
         Assert.Equal(TimeSpan.FromHours(8), reply.GetProperty("to").GetDateTimeOffset() - reply.GetProperty("from").GetDateTimeOffset());
     }
 
-    [Theory]
-    [InlineData("\"days\":400,", "2592000s hourly")]
-    [InlineData("", "604800s")]
-    public async Task Only_an_agent_that_stores_hourly_figures_is_asked_for_them(string days, string expected)
+    [Fact]
+    public async Task A_month_is_read_as_hourly_figures()
     {
         await using var page = await OpenAsync(new LiveState { Device = "Press 1", Since = Noon });
         await KnownAsync(page);
         await using var agent = new Browsing.RememberingAgent(page.Line, words =>
-            $$""" {{days}}"values":["{{words}}"],"usual":[],"rows":[["2026-03-01T12:00:00Z",1]] """
+            $$""" "days":400,"values":["{{words}}"],"usual":[],"rows":[["2026-03-01T12:00:00Z",1]] """
         );
 
         var reply = JsonElement.Parse(await page.Browser.GetStringAsync(Of(Press1, "720"), TestContext.Current.CancellationToken));
 
-        Assert.Equal(expected, reply.GetProperty("signals")[0].GetProperty("name").GetString());
+        Assert.Equal("2592000s hourly", reply.GetProperty("signals")[0].GetProperty("name").GetString());
     }
 
     [Theory]

@@ -79,24 +79,22 @@ fleet_kills() {
   return "$code"
 }
 
-# ./test long cluster-faults [--times N] [--rabbitmq FOLDER] [--base BASE]
+# ./test long cluster-faults [--times N] [--rabbitmq FOLDER]
 # Kills and silences each node of NATS N times (3 by default; a minute each), and kills them in a secured fleet.
-# FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. BASE is a built checkout of 59fe7813,
-# and adds a fleet with its agent. Writes artifacts/reports/clusters.md.
+# FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. Writes artifacts/reports/clusters.md.
 # Fails if a job has other bits, or a pause exceeds 15 s after a kill or 23 s after a node fell silent.
 cluster_faults() {
-  local times=3 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
-  read_options '--times --rabbitmq --base' '' "$@"
+  local times=3 rabbitmq='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
+  read_options '--times --rabbitmq' '' "$@"
   require nats-server
   [ -z "$rabbitmq" ] || traits+=(-trait long=cluster-rabbitmq)
-  [ -z "$base" ] || traits+=(-trait long=cluster-released)
   build tests/FlameEdge.Scenarios
   FLAMEEDGE_CLUSTER_TIMES=$times FLAMEEDGE_RABBITMQ=$(realpath "${rabbitmq:-.}") \
-    FLAMEEDGE_RELEASED_AGENT=$(realpath "${base:-.}")/$agent_dll run_explicit Scenarios "${traits[@]}" -showLiveOutput | tee "$work/log"
+    run_explicit Scenarios "${traits[@]}" -showLiveOutput | tee "$work/log"
   code=${PIPESTATUS[0]}
   sed -n 's/.*\[OUTPUT\] |/|/p' "$work/log" | sort >"$work/table"
   if [ -s "$work/table" ]; then
-    write_report clusters arguments="--times $times${rabbitmq:+ --rabbitmq FOLDER}${base:+ --base BASE}"
+    write_report clusters arguments="--times $times${rabbitmq:+ --rabbitmq FOLDER}"
   fi
   return "$code"
 }
@@ -106,20 +104,19 @@ cluster_once() {
   cluster_faults --times 1 "$@"
 }
 
-# ./test long takeovers [--times N] [--base BASE]
+# ./test long takeovers [--times N]
 # Kills the active controller and the aggregator's agent N times (50 by default; half a minute each), and deletes their folders.
-# BASE is a built checkout of 59fe7813, whose agent then runs on two of the five devices. Without it, writes artifacts/reports/takeovers.md.
+# Writes artifacts/reports/takeovers.md.
 # Fails if a job has other bits, a worker ran twice at once, or a pause exceeds 15 s.
 takeovers() {
-  local times=50 base=''
-  read_options '--times --base' '' "$@"
+  local times=50
+  read_options --times '' "$@"
   require mosquitto
   build tests/FlameEdge.Scenarios
-  FLAMEEDGE_TAKEOVERS=$times FLAMEEDGE_RELEASED_AGENT=${base:+$(realpath "$base")/$agent_dll} \
-    run_explicit Scenarios -trait long=takeovers -showLiveOutput | tee "$work/log"
+  FLAMEEDGE_TAKEOVERS=$times run_explicit Scenarios -trait long=takeovers -showLiveOutput | tee "$work/log"
   code=${PIPESTATUS[0]}
   sed -n 's/.*\[OUTPUT\] |/|/p' "$work/log" >"$work/table"
-  if [ -s "$work/table" ] && [ -z "$base" ]; then
+  if [ -s "$work/table" ]; then
     write_report takeovers arguments="--times $times"
   fi
   return "$code"

@@ -42,12 +42,12 @@ hash_code_of() {
     fleet-faults* | fleet-month | fleet-upkeep | live-pumps | live-weeks | live-year | many-runs | retained-faults)
       hash_paths "${simulation_paths[@]}" tests/FlameEdge.Core.Tests samples
       ;;
-    *-kills* | kill-* | cluster-* | canoe-released | takeovers)
+    *-kills* | kill-* | cluster-* | takeovers)
       hash_paths "${programs[@]}" tests/FlameEdge.{Scenarios,WatchedAgent}
       ;;
     docs | microcontroller) hash_paths "${programs[@]}" tests/FlameEdge.Cli.Tests ;;
     service-figures) hash_paths "${programs[@]}" tests/FlameEdge.{Data,Telemetry,Live}.Tests ;;
-    cameras | certificates | config-released | dashboard | fleet-storm | halls | lines-released | live-restarts | live-vibration | \
+    cameras | certificates | dashboard | fleet-storm | halls | live-restarts | live-vibration | \
       operator-steps | own-loops | same-bits | service-* | sites-released | stock-networks | windows | workbook-memory)
       hash_paths "${programs[@]}"
       ;;

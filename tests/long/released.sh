@@ -7,38 +7,20 @@
 # shellcheck source=tests/long/service-checks.sh
 . tests/long/service-checks.sh
 
-# ./test long canoe-released [BASE]
-# After the first part the released agent is updated and goes on. Needs mosquitto. Takes three minutes.
-# BASE is a built checkout of 59fe7813. Without it, that commit is built.
-canoe_released() {
-  local base
-  [ -n "${1:-}" ] || use_release 59fe7813
-  base=$(realpath "${1:-$builds/59fe7813}") || exit 1
-  build tests/FlameEdge.Scenarios
-  FLAMEEDGE_RELEASED_AGENT=$base/$agent_dll run_explicit Scenarios -trait long=canoe-released
-}
-
 # ./test long sites-released [COMMIT…]
-# Each release stores two Canoe sites. One of them goes on with today's code, and borrows from the other or lends to it.
+# Each release stores two Canoe sites. They go on with today's code, and one borrows from the other.
 # By default all releases. Needs mosquitto and the whole history.
 sites_released() {
-  local release releases=("$@") old new=$root/$tool_dll
+  local release releases=("$@")
   [ $# != 0 ] || releases=("${released_commits[@]}")
   build src/FlameEdge.Cli
   start_broker "$(random_port)"
   write_sites_job
   for release in "${releases[@]}"; do
     use_release "$release"
-    old=$builds/$release/$tool_dll
-    run_sites "$release-stored" "$old" "$old" "$old" --set canoe.batches=5
-    cp -r "$work/$release-stored" "$work/$release-borrows"
-    cp -r "$work/$release-stored" "$work/$release-lends"
-
-    # A released directory does not wait for a helper, and a released site does not wait for its help. So the sites get a pace.
-    run_sites "$release-lends" "$new" "$old" "$old" --resume --set canoe.batchesPerSecond=5
-    require_help "$release-lends"
-    run_sites "$release-borrows" "$old" "$new" "$new" --resume --set canoe.batchesPerSecond=5
-    require_help "$release-borrows"
+    run_sites "$release" "$builds/$release" --set canoe.batches=5
+    run_sites "$release" "$root" --resume
+    require_help "$release"
   done
 }
 
@@ -71,13 +53,13 @@ canoe: { classes: [ok, leak, bearing] }
 JOB
 }
 
-# run_sites NAME TARGET HELPER DIRECTORY [OPTION…]: runs each worker with the given tool until the job ends.
+# run_sites NAME CHECKOUT [OPTION…]: runs each worker with the tool of the checkout until the job ends.
 run_sites() {
-  local worker workers=(site_0 site_1 directory_0) tools=("$2" "$3" "$4") running=()
+  local worker workers=(site_0 site_1 directory_0) running=()
   mkdir -p "$work/$1"
   for worker in 0 1 2; do
-    timeout 300 dotnet "${tools[worker]}" run "$work/sites.yaml" --broker "$url" --prefix "$1" --worker "${workers[worker]}" \
-      --out "$work/$1/${workers[worker]}" "${@:5}" >"$work/$1/${workers[worker]}.log" 2>&1 &
+    timeout 300 dotnet "$2/$tool_dll" run "$work/sites.yaml" --broker "$url" --prefix "$1" --worker "${workers[worker]}" \
+      --out "$work/$1/${workers[worker]}" "${@:3}" >"$work/$1/${workers[worker]}.log" 2>&1 &
     running+=($!)
   done
   for worker in 0 1 2; do
@@ -92,33 +74,6 @@ require_help() {
   done
   grep -q '"accepted":true' "$work/$1/site_0/events.jsonl" || fail "$1: site_0 got no help: $(cat "$work/$1"/*.log)"
   echo "$1: both sites went on at batch 5, and site_0 uses the help of site_1"
-}
-
-# ./test long config-released [COMMIT…]
-# An agent of each release must put in force what fleet config posts for the spellings of job files. By default all releases.
-# Needs mosquitto and the whole history.
-config_released() {
-  local release item releases=("$@") tool=(dotnet "$tool_dll")
-  local sensor='{"//":"a","name":"plugs","filter":"plugs/+","fields":["power"],"format":"JSON","classes":["a","b"],
-    "label":{"topic":"plugs/+/state"},"window":{"samples":"4.0"},"reservoir":{"balanced":"yes"}}'
-  [ $# != 0 ] || releases=("${released_commits[@]}")
-  build src/FlameEdge.Cli
-  start_broker "$(random_port)"
-  for release in "${releases[@]}"; do
-    use_release "$release"
-    dotnet "$builds/$release/$agent_dll" serve --name "gw-$release" --broker "$url" --state "$work/$release/state" >"$work/log" 2>&1 &
-    timeout 60 mosquitto_sub -p "$port" -t "flameedge/fleet/gw-$release/state" -C 1 >/dev/null || fail "$(cat "$work/log")"
-    set -- limits.isMetered=no limits.memoryBytes=512MB logLevel=Warning "telemetry=[$sensor]"
-
-    # The first release has no monitors, and the second one cannot change a single item.
-    [ "$release" = 6f28c15 ] || set -- "$@" 'monitors=[{"//":"a","dataset":"plugs","silentAfter":"5 m"}]'
-    [[ $release =~ 6f28c15|59fe7813 ]] || set -- "$@" monitors.plugs.peers=yes monitors.plugs.silentAfter=Never
-    for item; do
-      "${tool[@]}" fleet config "gw-$release" --broker "$url" --timeout 60 --set "$item" >"$work/answer" || fail "$(cat "$work/answer")"
-    done
-    echo "$(cat "$work/answer"): $(mosquitto_sub -p "$port" -t "flameedge/fleet/gw-$release/config" -C 1)"
-    stop TERM $!
-  done
 }
 
 # ./test long released-state BASE [JOB]

@@ -11,9 +11,7 @@ cd "$(dirname "$0")/../.." || exit 1
 rows='
 cameras             learning   release      Pictures and clips at mosquitto: learning, time for a frame, a flood, damaged messages
 canoe-kills         kills      release      Kills the sites, the directory and the broker of a Canoe job
-canoe-released      released   release      A released agent and a current one help each other in one live Canoe job
 cluster-once        kills      release      cluster-faults with one fault of each kind at each node
-config-released     released   release      An agent of each release accepts what fleet config posts
 dashboard           live       release      Tries every query of samples/monitoring with Prometheus
 docs                table      release      Runs the slow commands of the README, the docs and the samples
 fleet-upkeep        table      release      300 simulated fleets with new gateways, disks and backups list their true problems and versions
@@ -21,7 +19,6 @@ fleet-faults-300    table      release      fleet-faults with 300 fleets
 fleet-kills         kills      release      Kills the agents, the controller and the broker of a fleet
 halls               fleet      release      Twelve real agents in three halls: each aggregator runs in its hall
 kill-cases          kills      release      Kills with workers that stay away, and with a damaged disk
-lines-released      lines      release      Workers of f62a8d4f and current ones in one job, with a slow line and lost packets
 live-pumps          table      release      200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
 live-vibration      live       release      Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      release      False alarms in five simulated weeks of fifty monitored machines
@@ -31,7 +28,7 @@ own-loops           learning   release      Scripts with PyTorch, Keras and scik
 same-bits           same-bits  release      Checks that jobs give the same bits as with another version, also after a kill
 service-figures     service    release      Memory and writes of the native watch with its page, 100 devices and a week of history
 service-image       service    release      Builds the image, and runs two containers on one volume
-sites-released      released   release      Stored Canoe sites of each release go on, lend to a current site and borrow from it
+sites-released      released   release      Stored Canoe sites of each release go on, and one borrows from the other
 storage-figures     fleet      release      How often a small update waits for the disk
 workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
 certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty

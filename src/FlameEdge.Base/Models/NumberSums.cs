@@ -22,7 +22,7 @@ internal sealed record NumberSums(
     /// <summary>The rows by their error, for an autoencoder; otherwise null.</summary>
     public ErrorSpread? Spread { get; init; }
 
-    /// <summary>The sums for last week's value; null if no row has one. Releases up to 0.4.0 send none.</summary>
+    /// <summary>The sums for last week's value; null if no row has one.</summary>
     public WeekSums? Week { get; init; }
 
     /// <summary>True for the errors of good parts from patches. No simpler model gives such errors, so they have no baseline.</summary>

@@ -11,7 +11,7 @@ internal sealed record JournalIncident(string Agent, IReadOnlyList<JournalEntry>
 {
     public bool IsOpen => Entries[^1].IncidentState != LiveIncident.Closed;
 
-    /// <summary>All incidents, in the order of their first entries. Older agents name none.</summary>
+    /// <summary>All incidents, in the order of their first entries. Entries that early releases have stored name none.</summary>
     public static List<JournalIncident> In(IReadOnlyList<JournalReading> readings) =>
         [
             .. from one in FleetJournal.Merged(readings)

@@ -137,16 +137,10 @@ internal sealed class CorrectCommand(OperatorSession session, string dataset, Te
         }
     }
 
-    // A refusal quotes the start of its command. Earlier versions answer with the commands that they know.
+    // A refusal quotes the start of its command.
     private static string? RefusalOf(LiveMessage message, string text) =>
-        Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal)?.Value switch
-        {
-            { Command: { } command, Why: var why } when text.StartsWith(command, StringComparison.Ordinal) => why.StartsWith(
-                "write pause",
-                StringComparison.Ordinal
-            )
-                ? "an earlier version cannot correct labels; update the agent"
-                : why,
-            _ => null,
-        };
+        Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal)?.Value is { Command: { } command, Why: var why }
+        && text.StartsWith(command, StringComparison.Ordinal)
+            ? why
+            : null;
 }

@@ -100,7 +100,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         {
             await session.RequireControllerAsync(cancellationToken);
         }
-        catch (JobFailedException silent) when (silent.InnerException is null)
+        catch (JobFailedException silent) when (silent is { IsTimeout: true, InnerException: null })
         {
             throw new JobFailedException($"{silent.Message}. 'flame-edge watch' or 'flame-edge controller' starts one", silent)
             {
@@ -124,7 +124,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
 
     private void Show(JobStatus status, IReadOnlyList<JobWorker> workers)
     {
-        var isLive = JobViews.IsLive(status, workers);
+        var isLive = status.IsLive == true;
         var topics = $"Topics: {Prefix}/job/{status.Job}/#";
         if (isLive && status.State == JobPhase.Running)
         {

@@ -66,8 +66,7 @@ internal static class SiteTable
         worker switch
         {
             { Condition: "running", Reason: { } needs } => needs,
-            { Condition: "running", Known: null } =>
-                $"{name} has not reported its rows: it waits for the others, or runs an earlier version",
+            { Condition: "running", Known: null } => $"{name} has not reported its rows: it waits for the others",
             { Condition: "running" } => null,
             { Reason: { } reason } => $"{name}: {worker.Condition}, {reason}",
             _ => $"{name}: {worker.Condition}",

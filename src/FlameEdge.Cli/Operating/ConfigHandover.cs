@@ -140,10 +140,7 @@ internal sealed class ConfigHandover(OperatorSession session, RetiredTexts retir
             return;
         }
 
-        var why =
-            !retired.AreKept ? "deletes it, because its release is older than 0.5.0"
-            : answer is null ? $"has not confirmed within {timeout.TotalSeconds:0.#} s that it keeps it"
-            : "does not keep it";
+        var why = answer is null ? $"has not confirmed within {timeout.TotalSeconds:0.#} s that it keeps it" : "does not keep it";
         Warn(
             $"{agent} had a configuration, and controller '{session.Controller}' {why}. To post it again, save the next line as FILE, "
                 + $"and run `flame-edge fleet config {agent} --from FILE`"

@@ -148,7 +148,7 @@ internal static class ConfigTexts
         var accepted = agent?.State?.Config?.Posted;
         return new(name, ConfigStamp.With(text, null), agent?.IsUp == true && !session.Lost.Contains(name), agent?.State?.Config?.Hash)
         {
-            Stamp = agent?.Birth.Supports.Contains(ConfigRequest.Support) == true ? Math.Max(stamp ?? 0, accepted ?? 0) : null,
+            Stamp = agent is null ? null : Math.Max(stamp ?? 0, accepted ?? 0),
             IsOutdated = stamp < accepted,
             Signature = posted?.Signature,
             IsAnnounced = agent is not null,

@@ -78,12 +78,6 @@ internal static class JobViews
         return $"{status.Job}: {string.Join(", ", parts.OfType<string>())}{(why.Length > 0 ? $" ({why})" : string.Empty)}";
     }
 
-    /// <summary>
-    /// True for a job on live data. A controller of an earlier version does not report this, so the sites' reports are checked too.
-    /// </summary>
-    public static bool IsLive(JobStatus status, IEnumerable<JobWorker> workers) =>
-        status.IsLive == true || workers.Any(static worker => worker.Known is not null);
-
     /// <summary>A phase in lower case, as in JSON.</summary>
     public static string Word(Enum phase) => phase.ToString().ToLowerInvariant();
 

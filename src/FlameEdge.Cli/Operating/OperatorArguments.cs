@@ -82,11 +82,9 @@ internal sealed class OperatorArguments
         );
         try
         {
-            var isNamed = parsed.GetResult(_controller) is { Implicit: false };
-            var asked = isNamed
-                ? Controller(parsed)
-                : await ActiveController.FindAsync(session, senders, Timeout(parsed), cancellationToken);
-            return new(session, asked, Timeout(parsed)) { Senders = senders };
+            AgentId? named = parsed.GetResult(_controller) is { Implicit: false } ? Controller(parsed) : null;
+            var found = await ActiveController.FindAsync(session, named, senders, Timeout(parsed), cancellationToken);
+            return new(session, found.Name, Timeout(parsed)) { Senders = senders, Mismatch = found.Mismatch };
         }
         catch
         {

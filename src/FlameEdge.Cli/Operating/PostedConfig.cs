@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Operating;
 /// <param name="Hash">The hash of the text that the agent read last, from its state; empty or null for none.</param>
 internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, bool IsUp, string? Hash)
 {
-    /// <summary>The highest <see cref="ConfigStamp"/> of the broker and the agent; null for an agent that reads none.</summary>
+    /// <summary>The highest <see cref="ConfigStamp"/> of the broker and the agent; null for an agent that has not announced itself.</summary>
     public long? Stamp { get; init; }
 
     /// <summary>The signature of the broker's text; null for none.</summary>
@@ -31,7 +31,7 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
     /// <summary>True if the agent uses a configuration that the broker no longer has.</summary>
     public bool IsLost => IsOutdated || (Json.IsEmpty && !string.IsNullOrEmpty(Hash));
 
-    /// <summary>A changed text with the next number, if the agent reads one.</summary>
+    /// <summary>A changed text with the next number, if the agent has announced itself.</summary>
     public byte[] Stamped(byte[] json, DateTimeOffset now) =>
         Stamp is { } last ? ConfigStamp.With(json, Math.Max(last + 1, now.ToUnixTimeSeconds())) : json;
 

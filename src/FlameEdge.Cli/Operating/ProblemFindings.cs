@@ -31,7 +31,12 @@ internal static class ProblemFindings
         List<Finding> found = [.. report.Problems.Select(Of)];
         if (report.Problems is not [{ Kind: ProblemKinds.DeadController }, ..])
         {
-            found.Insert(0, new(true, "controller", $"'{session.Controller}' with epoch {birth.Epoch}"));
+            found.Insert(
+                0,
+                session.Mismatch is { } why
+                    ? Bad("controller", why, ExitCode.BadData)
+                    : new(true, "controller", $"'{session.Controller}' with epoch {birth.Epoch}")
+            );
         }
 
         if (report.Count > report.Problems.Count)

@@ -7,35 +7,28 @@ using FlameEdge.Operating;
 namespace FlameEdge.Cli.Operating;
 
 /// <summary>Reads the configurations that the controller keeps for retired gateways.</summary>
-internal sealed class RetiredTexts(OperatorSession session, bool areKept, bool isLost)
+internal sealed class RetiredTexts(OperatorSession session, bool isLost)
 {
     private bool _isSilent;
 
-    /// <summary>False for a controller up to 0.4.0, which deletes these configurations.</summary>
-    public bool AreKept => areKept;
-
     /// <summary>Why the last question has brought no text.</summary>
     public string WhyNone =>
-        !areKept ? $"controller '{session.Controller}' keeps those of retired gateways only from release 0.5.0"
-        : _isSilent ? $"controller '{session.Controller}', which keeps those of retired gateways, does not answer"
-        : $"controller '{session.Controller}' keeps none";
+        _isSilent
+            ? $"controller '{session.Controller}', which keeps those of retired gateways, does not answer"
+            : $"controller '{session.Controller}' keeps none";
 
     /// <summary>Finds out whether the controller can answer.</summary>
     public static async Task<RetiredTexts> OpenAsync(OperatorSession session, CancellationToken cancellationToken)
     {
         var topic = BulletinTopic.OfFleet(session.Controller, BulletinKind.Birth);
         var notices = await session.ReadAsync([topic, topic with { Kind = BulletinKind.Alive }], cancellationToken);
-        var birth = notices.TryGetValue(topic, out var notice) ? FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) : null;
-
-        // A controller without a birth message is away, and its release is unknown.
-        var areKept = birth is null || birth.Supports?.Contains(RetiredConfig.Question) == true;
-        return new(session, areKept, birth is null || FleetReading.Lost(notices.Values).Any());
+        return new(session, notices.GetValueOrDefault(topic) is not { Json.IsEmpty: false } || FleetReading.Lost(notices.Values).Any());
     }
 
     /// <inheritdoc cref="OperatorSession.AskForConfigAsync"/>
     public async Task<RetiredConfig?> AskAsync(string agent, bool? isRetired, CancellationToken cancellationToken)
     {
-        var answer = areKept && !isLost ? await session.AskForConfigAsync(agent, isRetired, cancellationToken) : null;
+        var answer = isLost ? null : await session.AskForConfigAsync(agent, isRetired, cancellationToken);
         _isSilent = answer is null;
         return answer;
     }

@@ -19,9 +19,6 @@ internal static class RunsText
         yield return status.Model is { } model ? UseOf(model, status) : null;
         yield return status.Trial is { } trial ? $"{trial.Model ?? "a new model"} on trial{Agents(trial)}" : null;
         yield return status.RefusedModel is { } why ? $"the newest model is not in use: {why}" : null;
-        yield return status.OlderMonitors is { } older
-            ? $"agents before 0.4.0 may keep the withdrawn model: upgrade {string.Join(", ", older)}, or name the version in their monitors"
-            : null;
     }
 
     private static string UseOf(string model, JobStatus status) =>

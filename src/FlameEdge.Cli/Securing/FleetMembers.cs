@@ -33,7 +33,7 @@ internal sealed record FleetMembers
         init => field = value ?? [];
     } = [];
 
-    /// <summary>The Sparkplug command topics that the agents may write; null for none, since older tools refuse the key.</summary>
+    /// <summary>The Sparkplug command topics that the agents may write; null for none.</summary>
     public IReadOnlyList<string>? Rebirth
     {
         get;

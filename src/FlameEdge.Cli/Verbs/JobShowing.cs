@@ -115,7 +115,7 @@ internal sealed class JobShowing(
 
     private static void WriteWorkers(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> workers)
     {
-        if (JobViews.IsLive(status, workers))
+        if (status.IsLive == true)
         {
             SiteTable.Write(output, workers);
             return;
@@ -145,9 +145,7 @@ internal sealed class JobShowing(
     {
         foreach (var site in (status.Sites ?? []).Where(site => reported.All(worker => worker.Name != site.Worker)))
         {
-            output.WriteLine(
-                $"{site.Worker} on {site.Agent}: {site.Result ?? "it has left no model; upgrade the agent and run the job again"}"
-            );
+            output.WriteLine($"{site.Worker} on {site.Agent}: {site.Result ?? "it has left no model; run the job again"}");
         }
     }
 

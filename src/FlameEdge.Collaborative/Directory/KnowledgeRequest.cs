@@ -18,13 +18,10 @@ public sealed record KnowledgeRequest
     /// <summary>True if the target takes relative specialists, and prefers them.</summary>
     internal bool IsRelative { get; init; }
 
-    /// <summary>True if the target reads the range of a relative specialist. Earlier versions refuse such a packet.</summary>
-    internal bool TakesRange { get; init; }
-
     /// <summary>True if the target has learned its last batch, and asks for classes that it has not met.</summary>
     internal bool IsAhead { get; init; }
 
-    /// <summary>True if the target reads the offsets of class means. Earlier versions refuse such a packet.</summary>
+    /// <summary>True if the target wants the offsets of class means.</summary>
     internal bool TakesOffsets { get; init; }
 
     /// <summary>The target's number of labelled rows for each label id. It is used to compare the target with helpers.</summary>

@@ -21,7 +21,6 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
             select site.Request([.. part.Select(static wanted => wanted.Demand)], part[0].Excluded) with
             {
                 IsRelative = true,
-                TakesRange = true,
             },
         ];
 
@@ -49,7 +48,7 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
             ClassDemand[] open = [.. request.Classes.Where(demand => !borrowed.Contains(demand.LabelId))];
             if (open.Length > 0)
             {
-                widened.Add(request with { Classes = open, IsRelative = true, TakesRange = true });
+                widened.Add(request with { Classes = open, IsRelative = true });
             }
         }
 

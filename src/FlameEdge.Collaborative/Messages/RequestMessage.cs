@@ -7,8 +7,8 @@ namespace FlameEdge.Collaborative.Messages;
 /// <remarks>
 /// Fields and their bytes: version 1, number 4, flags 1, input contract 8, lineage 4, averaging 1, budget 4. Three lists follow: wanted
 /// classes (label 8, weight 4), counts (label 8, rows 4) and excluded workers (length, name). Flag 1 asks for a whole model. Flag 2 adds
-/// <c>Held</c> (8 bytes) to each wanted class. Flag 4 asks for relative specialists, and flag 8 for their ranges. Flag 16 asks ahead,
-/// and flag 32 for the offsets of class means.
+/// <c>Held</c> (8 bytes) to each wanted class. Flag 4 asks for relative specialists. Flag 16 asks ahead, and flag 32 for the offsets
+/// of class means.
 /// </remarks>
 internal static class RequestMessage
 {
@@ -19,7 +19,6 @@ internal static class RequestMessage
     private const int WholeModel = 1;
     private const int WithHeld = 2;
     private const int Relative = 4;
-    private const int WithRange = 8;
     private const int Ahead = 16;
     private const int WithOffsets = 32;
     private const int MaxExcluded = 64;
@@ -35,7 +34,6 @@ internal static class RequestMessage
                     (request.WantsModel ? WholeModel : 0)
                     | (Holds(request) ? WithHeld : 0)
                     | (request.IsRelative ? Relative : 0)
-                    | (request.TakesRange ? WithRange : 0)
                     | (request.IsAhead ? Ahead : 0)
                     | (request.TakesOffsets ? WithOffsets : 0)
                 )
@@ -104,7 +102,6 @@ internal static class RequestMessage
                 Classes = classes,
                 WantsModel = wantsModel,
                 IsRelative = (flags & Relative) != 0 && !wantsModel,
-                TakesRange = (flags & WithRange) != 0,
                 IsAhead = (flags & Ahead) != 0,
                 TakesOffsets = (flags & WithOffsets) != 0,
                 Counts = counts,

@@ -16,7 +16,7 @@ internal sealed class RelativePackets(SiteSetup setup)
 
     /// <summary>Writes a packet with one or more specialists. The packet does not expire.</summary>
     /// <param name="corrections">The helper's count of corrections. It takes the place of the lineage, which has no meaning here.</param>
-    public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now, uint corrections = 0, bool withRanges = true)
+    public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now, uint corrections = 0)
     {
         var first = specialists[0].Origin.ModelHash;
         return PacketWriter.Write(
@@ -30,13 +30,7 @@ internal sealed class RelativePackets(SiteSetup setup)
                 LifetimeSeconds = int.MaxValue,
                 Classes =
                 [
-                    .. specialists.Select(one =>
-                        one.Knowledge with
-                        {
-                            Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash,
-                            Range = withRanges ? one.Knowledge.Range : null,
-                        }
-                    ),
+                    .. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash }),
                 ],
             }
         );

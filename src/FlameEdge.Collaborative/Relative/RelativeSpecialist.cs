@@ -15,7 +15,7 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     private const double Distances = 3;
     private readonly DenseNetwork _network = knowledge.Restore();
 
-    // Packets of early releases have no range.
+    // A specialist that an early release has stored has no range.
     private readonly FaultDirection? _direction = knowledge.Range is { } range ? new(range) : null;
 
     /// <summary>The network in int8, as in a packet.</summary>

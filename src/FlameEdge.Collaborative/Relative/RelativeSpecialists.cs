@@ -321,7 +321,7 @@ internal sealed class RelativeSpecialists : IRemembered
             where !revoked.Contains(own.Origin.ModelHash)
             select own,
         ];
-        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), _corrections.Applied, request.TakesRange);
+        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), _corrections.Applied);
     }
 
     /// <inheritdoc/>

@@ -14,7 +14,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="time">The clock.</param>
 internal sealed class HeldRequests(JobSpec job, HelperDirectory directory, ExpectedWorkers sites, TimeProvider time)
 {
-    /// <summary>The batch of a request ahead. It follows all others, also at a released directory, which does not know its flag.</summary>
+    /// <summary>The batch of a request ahead. It follows all others.</summary>
     public const long AfterAll = 1 << 30;
 
     private const int MaxOfOneSite = 16;

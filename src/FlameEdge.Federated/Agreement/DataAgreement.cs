@@ -215,7 +215,7 @@ internal sealed partial class DataAgreement(
 
         var card = new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows);
         _request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
-        Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
+        Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], cancellationToken));
         if (
             Description is null
             && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true } || (IsSecret && await FollowsFileAsync(cancellationToken)))
@@ -263,12 +263,12 @@ internal sealed partial class DataAgreement(
             return DataAnswer.Own;
         }
 
-        var merged = BothRules.Merge(reports, _group!.Rules); // Only a worker with a group merges.
+        var merged = BothRules.Merge(reports, DataRules.Current);
         var areAll = reports
             .Select(static report => report.From)
             .ToHashSet(StringComparer.Ordinal)
             .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
-        var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(_group.Rules).Report)], areAll);
+        var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(DataRules.Current).Report)], areAll);
         var description = await ContinueAsync(merged.Description, reports, cancellationToken);
         var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
         WarnOnce(merged.Warnings.Append(unknown).Append(unscaled).OfType<string>());
@@ -281,7 +281,7 @@ internal sealed partial class DataAgreement(
         _group = new GroupReports(plan, Open(below, PeerCard.Agrees), time, logger);
         await _group.GatherAsync(cancellationToken);
         _request = new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
-        var answer = await _request.AskAsync(new PeerCard(_group.Samples), _group.Reports, _group.Rules, cancellationToken);
+        var answer = await _request.AskAsync(new PeerCard(_group.Samples), _group.Reports, cancellationToken);
         Adopt(answer);
         answer ??= DataAnswer.Own;
         _group.Answer(answer.Description, answer.Refused);
@@ -344,7 +344,7 @@ internal sealed partial class DataAgreement(
     {
         _request ??= new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
         var card = new PeerCard(Job.CountsAlike ? 1 : reports.Sum(report => report.Report.Rows));
-        var answer = await _request.AskAsync(card, IsSecret ? [] : reports, _group!.Rules, cancellationToken); // The ring is its group.
+        var answer = await _request.AskAsync(card, IsSecret ? [] : reports, cancellationToken);
 
         // The role decides later which member represents the ring.
         await above.LeaveAsync(cancellationToken);
@@ -395,8 +395,8 @@ internal sealed partial class DataAgreement(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Worker} reads its files by the rules of an older version, which began this run or takes part in it. "
-            + "Columns of yes and no are left out, and rows are not sorted. Update all agents, and start a new run."
+        Message = "{Worker} reads its files by the rules of an older version, which began this run. "
+            + "Columns of yes and no are left out, and rows are not sorted. Start a new run to change that."
     )]
     private static partial void LogFormer(ILogger logger, string worker);
 

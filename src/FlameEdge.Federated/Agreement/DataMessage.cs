@@ -24,10 +24,6 @@ internal sealed record DataHead(string Step)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Own { get; init; }
 
-    /// <summary>In a report, the newest <see cref="DataRules"/> that the sender and all workers below it support.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public int Rules { get; init; }
-
     /// <summary>Why the receiver's data cannot take part, by the name of its dataset; null if all can.</summary>
     public IReadOnlyDictionary<string, string>? Refused { get; init; }
 }
@@ -39,11 +35,11 @@ internal static class DataMessage
     public const int MaxReportBytes = 64 << 20;
 
     /// <summary>Creates a message with reports, for the tier above.</summary>
-    public static Message Of(IReadOnlyList<SourceReport> reports, int rules = DataRules.Current) =>
+    public static Message Of(IReadOnlyList<SourceReport> reports) =>
         new()
         {
             Kind = MessageKind.Data,
-            Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report) { Rules = rules }, AgreementJson.Default.DataHead),
+            Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report), AgreementJson.Default.DataHead),
             Body = new(JsonSerializer.SerializeToUtf8Bytes(reports, AgreementJson.Default.IReadOnlyListSourceReport)),
         };
 

@@ -22,15 +22,10 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     /// <exception cref="JobFailedException">
     /// No worker above joins within <see cref="RoundSpec.Patience"/>, or it does not answer.
     /// </exception>
-    public async Task<DataAnswer?> AskAsync(
-        PeerCard card,
-        IReadOnlyList<SourceReport> reports,
-        int rules,
-        CancellationToken cancellationToken
-    )
+    public async Task<DataAnswer?> AskAsync(PeerCard card, IReadOnlyList<SourceReport> reports, CancellationToken cancellationToken)
     {
         await channel.JoinAsync(card, cancellationToken);
-        var message = DataMessage.Of(reports, rules);
+        var message = DataMessage.Of(reports);
         var start = time.GetTimestamp();
         var asked = long.MinValue;
         while (true)

@@ -38,19 +38,6 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     /// <summary>The members that did not join before the wait for the group ended.</summary>
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
 
-    /// <summary>The newest <see cref="DataRules"/> that all members seen so far support.</summary>
-    public int Rules
-    {
-        get => Silent.Any() ? DataRules.Former : field;
-        private set;
-    } = DataRules.Current;
-
-    // Members that run the first release, which sends no reports.
-    private IEnumerable<WorkerPlan> Silent =>
-        Cohort.Where(worker =>
-            DataOpenness.MayBeOpen(plan.Job, worker) && _present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null
-        );
-
     private RoundSpec Rounds => plan.Job.Rounds;
 
     private IEnumerable<WorkerPlan> Cohort =>
@@ -74,10 +61,6 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
 
         Missed = Cohort.Select(worker => worker.Id).Where(worker => !_present.ContainsKey(worker)).ToHashSet();
-        foreach (var silent in Silent)
-        {
-            LogSilent(logger, silent.Id.Value, silent.RunsOn.Value);
-        }
     }
 
     /// <summary>Handles a report, and keeps every other event for the role.</summary>
@@ -87,11 +70,6 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         {
             using (arrived)
             {
-                if (IsFormer(arrived))
-                {
-                    Rules = DataRules.Former;
-                }
-
                 Take(arrived);
             }
         }
@@ -139,14 +117,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     public void Answer(byte[] description, IReadOnlyDictionary<string, string> refused)
     {
         var message = DataMessage.Of(description, refused);
-        var needsCurrent = description.Length > 0 && DescriptionText.ReadDescription(description).Rules != DataRules.Former;
         channel.LateReport = late =>
         {
-            if (needsCurrent && IsFormer(late))
-            {
-                LogLate(logger, plan.Find(late.Worker)?.RunsOn.Value ?? late.Worker.Value);
-            }
-
             Take(late);
             Send(late.Worker, message);
         };
@@ -203,8 +175,6 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
-    private static bool IsFormer(MessageArrived report) => DataMessage.HeadOf(report.Message)?.Rules == DataRules.Former;
-
     private void Take(MessageArrived arrived)
     {
         try
@@ -234,19 +204,6 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             _present.Remove(item.Worker);
         }
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. "
-            + "Update its agent, or name 'features' and 'classes' in the job."
-    )]
-    private static partial void LogSilent(ILogger logger, string worker, string device);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Device} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent."
-    )]
-    private static partial void LogLate(ILogger logger, string device);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "the report of {Worker} on its data cannot be read: {Cause}")]
     private static partial void LogUnreadable(ILogger logger, string worker, string cause);

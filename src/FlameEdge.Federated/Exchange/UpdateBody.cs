@@ -7,10 +7,7 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>
 /// The location of a stored update's bytes. A small update is in its database row, because a file costs one more wait for the disk.
 /// </summary>
-/// <param name="Blob">
-/// The name of the update's file. An update in the row has a name too, so that an older version finds no file and requests the update
-/// again.
-/// </param>
+/// <param name="Blob">The name of the update's file. An update in the row has a name too.</param>
 /// <param name="InRow">The bytes for the row; null if they are in a file.</param>
 internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
 {

@@ -29,7 +29,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// </summary>
     public IReadOnlyList<NumberSums>? Numbers { get; init; }
 
-    /// <summary>The values of <see cref="ThresholdCounts"/>. Null unless all workers have sent them; those of 0.4.0 send none.</summary>
+    /// <summary>The values of <see cref="ThresholdCounts"/>. Null unless all workers have sent them.</summary>
     public IReadOnlyList<long>? Thresholds { get; init; }
 
     /// <summary>All numbers of own loops, by name. Only they are valid then. Null if an engine has scored.</summary>

@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Stopping;
 
 /// <summary>The top aggregator's part in <c>rounds.earlyStop</c>. It ends the rounds, and brings back the best model.</summary>
 /// <remarks>
-/// The last checkpoint and the last record get the best model and its scores, so released programs also read the right ones. While a
+/// The last checkpoint and the last record get the best model and its scores. While a
 /// checkpoint is being stored, only <see cref="IsOver"/> may be used.
 /// </remarks>
 /// <param name="layout">The layout of a checkpoint's values.</param>

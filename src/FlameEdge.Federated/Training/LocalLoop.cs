@@ -127,9 +127,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
 
         try
         {
-            return body.IsEmpty
-                ? FinishWithoutAsync("a worker above it is of an older version", cancellationToken)
-                : FinishAsync(reader.ReadResult(body, layout).Memory, cancellationToken);
+            return FinishAsync(reader.ReadResult(body, layout).Memory, cancellationToken);
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
         {

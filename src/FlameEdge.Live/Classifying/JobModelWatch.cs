@@ -153,7 +153,6 @@ internal sealed class JobModelWatch(
             Why = verdict.Hash == models.NewestOf(name.ToString()) ? verdict.Why : null,
         };
 
-    // Controllers up to 0.4.0 look for the model's name in this text.
     private string TextOf(StoredVerdict refusal) => $"{NameOf(refusal.Hash)} was tried and is not used: {refusal.Why}";
 
     // The record has more refused models than verdicts, and that of 0.4.0 has no verdicts.

@@ -10,7 +10,7 @@ internal static class ChangeQuestion
     private const int DigitsOfText = 2;
     private const int DigitsOfReason = 4;
 
-    /// <summary>Builds the question. It has a guess, because clients of the released versions drop a question without one.</summary>
+    /// <summary>Builds the question. It has a guess, as every question has.</summary>
     public static LiveQuestion Of(string id, string value, ValueChange change, MonitorRules terms)
     {
         var name = ValueChoice.FieldOf(terms.ShownName(value));

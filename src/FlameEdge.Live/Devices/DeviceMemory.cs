@@ -55,7 +55,7 @@ internal sealed record DeviceMemory
     /// <summary>The total time for which the device has been watched.</summary>
     public double WatchedSeconds { get; init; }
 
-    /// <summary>How long the device had been silent, if that exceeded the limit. Older agents read this.</summary>
+    /// <summary>How long the device had been silent, if that exceeded the limit.</summary>
     public double SilentSeconds { get; init; }
 
     /// <summary>The values that were missing.</summary>

@@ -41,10 +41,7 @@ internal static class HistoryParts
     /// <param name="values">The names of a row's values. They are in the first message, with the usual ranges.</param>
     /// <param name="usual">The usual range of each value; empty while the ranges are not known.</param>
     /// <param name="rows">The rows, oldest first.</param>
-    /// <param name="states">
-    /// The device's earlier states, oldest first. They follow the rows in separate messages, which older clients read as messages without
-    /// rows.
-    /// </param>
+    /// <param name="states">The device's earlier states, oldest first. They follow the rows in separate messages.</param>
     /// <param name="classes">The classes that answers can name. The last message lists as many as fit.</param>
     /// <param name="labels">The periods that people have labelled. They follow the states in separate messages.</param>
     /// <param name="details">The usual ranges, the mode and the extremes of each row. They follow the rows in separate messages.</param>

@@ -74,9 +74,7 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["name"] = "Agent connected",
             ["dev_cla"] = "connectivity",
             ["stat_t"] = aliveTopic,
-
-            // A controller of 0.4.0 sends requests on this topic. Home Assistant ignores an empty result.
-            ["val_tpl"] = "{{ '' if value and 'ask' in value_json else 'ON' if value and value_json.state == 'online' else 'OFF' }}",
+            ["val_tpl"] = "{{ 'ON' if value and value_json.state == 'online' else 'OFF' }}",
             ["avty_tpl"] = "{{ 'online' }}",
         };
 

@@ -15,7 +15,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
     /// <summary>The collection that holds the copies.</summary>
     public const string Copies = "live_devices";
 
-    /// <summary>The collection that holds the state of the daily checks. It has no copy, and older agents ignore it.</summary>
+    /// <summary>The collection that holds the state of the daily checks. It has no copy.</summary>
     public const string Checks = "live_checks";
 
     /// <summary>The collection that holds the state of each dataset as a whole.</summary>

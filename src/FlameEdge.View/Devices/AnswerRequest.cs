@@ -28,7 +28,7 @@ internal abstract record AnswerRequest
 
     private static string TextOf(DateTimeOffset time) => time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
 
-    // Released agents refuse unknown keys, so "add", "before" and "by" are written only if they are set.
+    // "add", "before" and "by" are written only if they are set.
     private string Completed(JsonObject answer, string name, string? by)
     {
         answer["class"] = name;

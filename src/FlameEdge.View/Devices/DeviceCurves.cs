@@ -14,7 +14,7 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
     /// <summary>Answers <c>/api/curve?id=AGENT/DATASET/DEVICE</c>.</summary>
     public Task SendAsync(HttpContext context)
     {
-        // An agent sends no values if its connection is metered, its policy allows no history, or it is an older version.
+        // An agent sends no values if its connection is metered, or its policy allows no history.
         var id = context.Request.Query["id"].ToString();
         if (board.Find(id) is not { IsLost: false, State.Values.Count: > 0 } device)
         {

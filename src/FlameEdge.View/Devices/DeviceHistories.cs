@@ -51,9 +51,9 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
     private static long NumberOf(string? text) =>
         uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    // True if hourly figures from this time on could show more than the windows do. Only agents that send "days" have such figures.
+    // True if hourly figures from this time on could show more than the windows do.
     private static bool MayLack(List<LiveWindow> windows, DateTimeOffset from) =>
-        windows is not [var first, ..] || (first.Days is not null && first.Time - from > s_gap);
+        windows is not [var first, ..] || first.Time - from > s_gap;
 
     private bool HasOthers(LiveDevice all) =>
         board.Devices.Any(other => other.Value is { Id: not LiveTopic.All } one && one.Agent == all.Agent && one.Dataset == all.Dataset);
@@ -62,24 +62,19 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
     {
         var now = time.GetUtcNow();
         var reach = now - (until ?? now) + span;
-
-        // An agent whose states lack "heard" can send only a period that ends now.
-        var isCut = until is not null && device.State.Heard is null;
-        var asked = isCut ? TimeSpan.FromSeconds(Math.Clamp(reach.TotalSeconds, 1, s_windows.TotalSeconds)) : span;
-        var windows = await ReadAsync(isHourly: !isCut && reach > s_windows);
-        if (!isCut && reach > s_gap && reach <= s_windows && MayLack(windows, now - reach))
+        var windows = await ReadAsync(isHourly: reach > s_windows);
+        if (reach > s_gap && reach <= s_windows && MayLack(windows, now - reach))
         {
             var hours = await ReadAsync(isHourly: true);
             windows = hours is [var oldest, ..] && MayLack(windows, oldest.Time) ? hours : windows;
         }
 
         var to = until ?? time.GetUtcNow();
-        windows.RemoveAll(window => isCut && window.Time > to);
         context.Response.StatusCode = StatusCodes.Status200OK;
         var reply = HistoryReply.Of(windows, to - span, to);
         await context.Response.WriteAsJsonAsync(reply, DeviceJson.Default.HistoryReply, cancellationToken: token);
 
         ValueTask<List<LiveWindow>> ReadAsync(bool isHourly) =>
-            client.ReadHistoryAsync(device, asked, isCut ? null : until, isBrief: false, isHourly, token).ToListAsync(token);
+            client.ReadHistoryAsync(device, span, until, isBrief: false, isHourly, token).ToListAsync(token);
     }
 }

@@ -21,15 +21,15 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         await PostAsync(context, request.Id, request.Answer, (device, answer, token) => request switch
             {
                 // The id ties the answer to this alarm, even if the alarm has ended meanwhile.
-                { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer, NameFor(device, context)), token),
+                { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer, NameOf(context)), token),
                 { Question: { } question } when question != device.Question?.Id => throw new ArgumentException(
                     "This question is closed, and your answer was not sent. Look at the device again.",
                     nameof(answer)
                 ),
                 // The agent would read a plain answer that begins with a brace as JSON, which can hold a name.
-                _ when !request.IsPlain || NameFor(device, context) is not null || answer.TrimStart().StartsWith('{') => SendAsync(
+                _ when !request.IsPlain || NameOf(context) is not null || answer.TrimStart().StartsWith('{') => SendAsync(
                     device,
-                    request.TextOf(request.Question, answer, NameFor(device, context)),
+                    request.TextOf(request.Question, answer, NameOf(context)),
                     token
                 ),
                 { Question: null } => SendAsync(device, answer, token),
@@ -60,7 +60,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         {
             await PostAsync(context, request.Id, request.Label, (device, label, token) =>
                 from < to
-                    ? SendAsync(device, request.TextOf(from, to, label, NameFor(device, context)), token)
+                    ? SendAsync(device, request.TextOf(from, to, label, NameOf(context)), token)
                     : throw new ArgumentException("The time must end after it begins", nameof(label))
             );
         }
@@ -70,9 +70,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         }
     }
 
-    // Released agents refuse a request with a name.
-    private static string? NameFor(LiveDevice device, HttpContext context) =>
-        device.State.TakesNames == true ? Visitor.Of(context)?.Name : null;
+    private static string? NameOf(HttpContext context) => Visitor.Of(context)?.Name;
 
     // A class belongs to the dataset on all gateways. Only a live job would pass the change on.
     private Task SendCommandAsync(HttpContext context, LiveDevice device, string command, CancellationToken cancellationToken)
@@ -91,7 +89,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
             others
                 .Prepend(device)
                 .DistinctBy(static one => one.Agent)
-                .Select(one => client.CommandAsync(one, new SignedCommand(NameFor(one, context), command).ToString(), cancellationToken))
+                .Select(one => client.CommandAsync(one, new SignedCommand(NameOf(context), command).ToString(), cancellationToken))
         );
     }
 

@@ -113,7 +113,7 @@ internal sealed record DeviceRow
             Note = device.State.Note,
             Ended = device.State.Ended,
             Alarm = device.Alarm,
-            Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
+            Question = device.Question,
             Answer = device.State.Answer,
             Refusal = device.Refusal,
         };

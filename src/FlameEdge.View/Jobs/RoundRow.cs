@@ -51,7 +51,7 @@ internal sealed record RoundRow
             Others =
             [
                 .. (notice.NotCounted ?? []).Select(static other => new WorkerVerdict { Worker = other.Worker, Verdict = other.Verdict }),
-            ], // The first release may omit this list.
+            ],
         };
 
     /// <summary>A round from the job's checkpoint.</summary>

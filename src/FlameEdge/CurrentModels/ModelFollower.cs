@@ -160,15 +160,14 @@ internal sealed partial class ModelFollower : IDisposable
         try
         {
             var predictor = await _fleet.FetchAsync(name, cancellationToken);
-            var version = name == Model.Job ? LearnedModelName.Of(name, ContentExchange.HashOf(predictor.Span)) : name;
-            if (!changed.IsCompleted && version != Model.Version)
+            if (!changed.IsCompleted)
             {
-                Use(Open(version, predictor.ToArray()), predictor);
+                Use(Open(name, predictor.ToArray()), predictor);
             }
         }
         catch (Exception error) when (error is ModelMismatchException or TopologyException or UserCodeException)
         {
-            _unusable = name == Model.Job ? null : name;
+            _unusable = name;
             _whyNone = $"{name} cannot be used: {error.Message}";
             LogUnusable(name, error.Message.TrimEnd('.'), Model.Version ?? "no version");
         }

@@ -26,8 +26,7 @@ internal sealed record VersionChoice(string? Name, string WhyNone, IReadOnlyList
         var versions = JobResults.VersionsIn(status);
         if (versions is [])
         {
-            // A controller before 0.4.0 lists no versions, and gives the model of the last run.
-            return new(status.State == JobPhase.Completed ? status.Job : null, NotCompleted(status), []);
+            return new(null, NotCompleted(status), []);
         }
 
         // A result that a former graph has left keeps its current version, but gives no model.
@@ -57,8 +56,11 @@ internal sealed record VersionChoice(string? Name, string WhyNone, IReadOnlyList
     private static string NameOf(JobVersion version) => version.Name;
 
     private static string NotCompleted(JobStatus status) =>
-        $"no run has completed, and the job is {Lower(status.State)}"
-        + (status.Reason is { } reason ? $": {reason.TrimEnd('.')}" : string.Empty);
+        (
+            status.State == JobPhase.Completed
+                ? "the job has completed without a shared model"
+                : $"no run has completed, and the job is {Lower(status.State)}"
+        ) + (status.Reason is { } reason ? $": {reason.TrimEnd('.')}" : string.Empty);
 
     private static string Lower(Enum state) => state.ToString().ToLowerInvariant();
 }

@@ -25,7 +25,7 @@ internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read
     private volatile FlameEdgeClientOptions? _options;
     private volatile string? _fault;
     private Task<MqttSession>? _attempt;
-    private (AgentId Name, long At)? _active;
+    private (ActiveController Controller, long At)? _active;
 
     public bool IsConnected => _session?.IsConnected == true;
 
@@ -94,23 +94,19 @@ internal sealed partial class ClientConnection(Func<FlameEdgeClientOptions> read
     public void NoteAbsence(AgentId controller) => LogNoController(controller.Value);
 
     /// <summary>The controller that the options name, or else the active one.</summary>
-    public async Task<AgentId> ControllerAsync(MqttSession session, CancellationToken cancellationToken)
+    public async Task<ActiveController> ControllerAsync(MqttSession session, CancellationToken cancellationToken)
     {
-        if (Options.NamedController is { } name)
-        {
-            return new(name);
-        }
-
         using var held = await _lookUp.EnterAsync(cancellationToken).ConfigureAwait(false);
         if (_active is not { } known || time.GetElapsedTime(known.At) > s_activeStays)
         {
+            AgentId? named = Options.NamedController is { } name ? new(name) : null;
             var found = await ActiveController
-                .FindAsync(session, SenderRules.Open, Options.Timeout, cancellationToken)
+                .FindAsync(session, named, SenderRules.Open, Options.Timeout, cancellationToken)
                 .ConfigureAwait(false);
             _active = known = (found, time.GetTimestamp());
         }
 
-        return known.Name;
+        return known.Controller;
     }
 
     public async ValueTask DisposeAsync()

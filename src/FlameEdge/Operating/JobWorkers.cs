@@ -69,6 +69,6 @@ internal static class JobWorkers
     // For these workers, the agent reports nothing, or only the state from before it was lost.
     private static bool IsAway(MissingWorker worker) => worker.Why is "lost" or "refused" or "unplaced";
 
-    // Agents of the first release leave their last state behind when they are killed.
+    // An agent that the controller has marked as lost still has its last state at the broker.
     private static bool IsUnderWay(WorkPhase phase) => phase is WorkPhase.Starting or WorkPhase.Running or WorkPhase.Waiting;
 }

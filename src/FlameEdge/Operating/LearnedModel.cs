@@ -115,7 +115,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
     {
         var tensors = RunSnapshot.ModuleOf(snapshot)
             ?? throw new ModelMismatchException(
-                $"an aggregator before 0.5.0 does not name the tensors of the module '{model.Module}'; upgrade it, and run the job again"
+                $"an aggregator before 0.5.0 has stored no names for the tensors of the module '{model.Module}'; run the job again"
             );
         using var start = model.Path is { } path ? WeightFiles.Open(path, DataFolder.Everywhere) : null;
         var learned = RunSnapshot.ModelOf(snapshot, job, tensors.ToLayout());

@@ -47,6 +47,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <summary>The names of settings, for error messages.</summary>
     public OptionNames Names { get; init; } = OptionNames.Tool;
 
+    /// <inheritdoc cref="ActiveController.Mismatch"/>
+    public string? Mismatch { get; init; }
+
     /// <summary>The clock for the waits for messages and answers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -252,6 +255,16 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             : null;
     }
 
+    /// <summary>Call this before each request to the controller. Reading and watching work with any protocol.</summary>
+    /// <exception cref="JobFailedException">The controller has another protocol number.</exception>
+    public void RequireProtocol()
+    {
+        if (Mismatch is { } why)
+        {
+            throw new JobFailedException(why);
+        }
+    }
+
     public ValueTask DisposeAsync() => session.DisposeAsync();
 
     private JobFailedException NoAnswer(string furtherCheck) =>
@@ -279,6 +292,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         CancellationToken cancellationToken
     )
     {
+        RequireProtocol();
         var isAnswered = false;
         using var deadline = new TransferDeadline(timeout, Time, () => upload?.Traffic.Sent ?? 0, cancellationToken)
         {

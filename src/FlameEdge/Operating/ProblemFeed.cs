@@ -52,7 +52,7 @@ internal static class ProblemFeed
         }
     }
 
-    // A controller up to 0.4.0 that takes over leaves the list of the former one.
+    // The list of the former controller stays until the one that has taken over publishes its own.
     private static AgentId? InCharge(ProblemList? list, Dictionary<BulletinTopic, Bulletin> notices, SenderRules senders)
     {
         var name = list?.Controller;

@@ -115,7 +115,7 @@ internal sealed class ProblemReading
             { List: { } other } when other.Controller != _name && !(other.Epoch < _birth?.Epoch) =>
                 $"the list of problems is from the controller '{other.Controller}', and not from '{_name}'; {Unseen}",
             { IsKnown: false } => $"no controller has connected, so {Unseen}",
-            _ => $"no list of problems has arrived from '{_name}', so {Unseen}. Controllers up to 0.4.0 publish none. "
-                + "With a later one, check that the broker lets it write live/_fleet/problems, and lets this user read that",
+            _ => $"no list of problems has arrived from '{_name}', so {Unseen}. "
+                + "Check that the broker lets it write live/_fleet/problems, and lets this user read that",
         };
 }

@@ -26,6 +26,7 @@ internal sealed class StoredJobContent(AgentId controller, JobSummary summary, F
         CancellationToken cancellationToken
     )
     {
+        session.RequireProtocol();
         var notices = await session.ReadAsync([BulletinTopic.OfJob(job, session.Controller, BulletinKind.Spec)], cancellationToken);
         var summary = notices.Values.Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary)).FirstOrDefault();
         if (summary is null or { Checkpoint: null, Document: null, Earlier: null, Versions: null })
@@ -115,11 +116,7 @@ internal sealed class StoredJobContent(AgentId controller, JobSummary summary, F
     private DatasetException NoVersion(string version) =>
         new(
             $"controller '{controller}' has no version '{summary.Job}@{version}': "
-                + (
-                    summary.Versions is null
-                        ? "no run has completed, or the controller is older than 0.4.0"
-                        : $"`flame-edge job show {summary.Job}` lists those it keeps"
-                )
+                + (summary.Versions is null ? "no run has completed" : $"`flame-edge job show {summary.Job}` lists those it keeps")
         );
 
     private async Task<DatasetException> NoModelAsync()

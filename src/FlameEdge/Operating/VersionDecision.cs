@@ -18,17 +18,7 @@ internal static class VersionDecision
         LearnedModelName name,
         string state,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await session.AskAsync(new(name.Job), new() { State = state, Version = name.Version }, cancellationToken)
-                ?? throw new TopologyException($"the job '{name.Job}' was deleted");
-        }
-        catch (TopologyException error)
-            when (state is Withdrawn or Accepted && error.Message.Contains($"'{state}' is not possible", StringComparison.Ordinal))
-        {
-            throw new TopologyException($"controller '{session.Controller}' cannot decide on a single version: upgrade it to 0.5.0", error);
-        }
-    }
+    ) =>
+        await session.AskAsync(new(name.Job), new() { State = state, Version = name.Version }, cancellationToken)
+        ?? throw new TopologyException($"the job '{name.Job}' was deleted");
 }

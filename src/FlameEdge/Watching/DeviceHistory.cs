@@ -18,24 +18,20 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(2);
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
 
-    /// <summary>The end of the period; null for now. An agent whose states lack <c>heard</c> rejects this option.</summary>
+    /// <summary>The end of the period; null for now.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>
-    /// True to get only a few recent windows and nothing else. An agent whose states lack <c>heard</c> rejects this option.
-    /// </summary>
+    /// <summary>True to get only a few recent windows and nothing else.</summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>True to get hourly figures. An agent that stores none sends its windows instead.</summary>
+    /// <summary>True to get hourly figures.</summary>
     public bool IsHourly { get; init; }
 
     /// <summary>Streams the device's windows, oldest first.</summary>
     /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var isHourly = IsHourly && await HasHoursAsync(cancellationToken).ConfigureAwait(false);
-        var asked = IsHourly && !isHourly && span > LiveHistory.Remembered ? LiveHistory.Remembered : span;
-        var parts = await GatherAsync(asked, isHourly, cancellationToken).ConfigureAwait(false);
+        var parts = await GatherAsync(span, cancellationToken).ConfigureAwait(false);
         // The names are JSON strings, so none is null.
         string[] names = [.. parts[0].GetProperty("values").EnumerateArray().Select(static name => name.GetString()!)];
         var usual = RangesOf(names, parts[0].GetProperty("usual"));
@@ -67,7 +63,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         }
     }
 
-    // Agents of earlier versions do not send these lists.
+    // Each list is only in some of the parts.
     private static IReadOnlyList<T> ListOf<T>(IReadOnlyList<JsonElement> parts, string name, Func<JsonElement, T?> read)
         where T : class =>
         [.. parts.SelectMany(part => part.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(read).OfType<T>() : [])];
@@ -111,15 +107,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static int? WholeOf(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetInt32(out var whole) ? whole : null;
 
-    // An older agent refuses the word "hourly", so a request that every agent knows comes first.
-    private async Task<bool> HasHoursAsync(CancellationToken cancellationToken)
-    {
-        var asking = new DeviceHistory(live, device, timeout, time);
-        var parts = await asking.GatherAsync(TimeSpan.FromSeconds(1), isHourly: false, cancellationToken).ConfigureAwait(false);
-        return WholeOf(parts[0], "days") is not null;
-    }
-
-    private async Task<IReadOnlyList<JsonElement>> GatherAsync(TimeSpan span, bool isHourly, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<JsonElement>> GatherAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
         var parts = new SortedDictionary<int, JsonElement>();
@@ -129,7 +117,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         try
         {
             // Subscribes before it sends the command.
-            await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(span, isHourly, token)).ConfigureAwait(false);
+            await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(span, token)).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
@@ -205,14 +193,14 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
 
     // Repeats the command, because it is not retained and a busy broker may process it before the subscription. A command with the same id
     // gets the same answer.
-    private async Task AskAsync(TimeSpan span, bool isHourly, CancellationToken cancellationToken)
+    private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
         var option =
             IsBrief ? "brief "
             : until is null ? string.Empty
             : $"until {until} ";
-        option = isHourly ? $"hourly {option}" : option;
+        option = IsHourly ? $"hourly {option}" : option;
         var text = string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {option}{_mark}");
         var command = Encoding.UTF8.GetBytes(text);
         while (true)

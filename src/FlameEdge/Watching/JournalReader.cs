@@ -68,11 +68,7 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
         {
             if (RefusalOf(message) is { } why and not JournalReplies.Busy)
             {
-                // Earlier versions answer with their list of commands, or know no dataset 'all'.
-                var isOld =
-                    why.StartsWith("write pause", StringComparison.Ordinal)
-                    || why.StartsWith("there is no monitor", StringComparison.Ordinal);
-                _problem = isOld ? "has an earlier version, which keeps no journal; update it" : $"sends no journal: {why}";
+                _problem = $"sends no journal: {why}";
                 _isRefused = true;
                 return true;
             }

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;

@@ -120,7 +120,7 @@ public sealed class LearnVerbTests
                 "gw-2|1 row|from gw-1, 536 bytes|4 rows; can help from 5",
                 "gw-1: lost.",
                 "gw-2 has 4.",
-                "gw-3 has not reported its rows: it waits for the others, or runs an earlier version.",
+                "gw-3 has not reported its rows: it waits for the others.",
             ],
             lines
         );

@@ -93,15 +93,6 @@ public sealed class ModeAndRangeTests
         Assert.Equal("leak", site.Rows.Name(TestSite.Device, site.Machine.Window(Standstill))?.Hint?.Class);
     }
 
-    [Fact]
-    public void A_released_site_gets_a_packet_without_the_two_bytes_of_each_range()
-    {
-        var helper = TestSite.Knowing(0, 30);
-        var request = TestSite.Knowing(1, 0).Site.TakeRequests()[0];
-
-        Assert.Equal(2 * Fields.Length, helper.Site.Help(request)?.Length - helper.Site.Help(request with { TakesRange = false })?.Length);
-    }
-
     [Theory]
     [InlineData(0, 35)]
     [InlineData(3, 8)]

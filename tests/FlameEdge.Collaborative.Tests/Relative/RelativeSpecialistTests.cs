@@ -275,10 +275,9 @@ public sealed class RelativeSpecialistTests
     }
 
     [Theory]
-    [InlineData(100, true)]
-    [InlineData(170, true)]
-    [InlineData(250, false)]
-    public void Huge_shifts_in_wide_rows_give_a_readable_packet_below_1_kB(int width, bool withRanges)
+    [InlineData(100)]
+    [InlineData(170)]
+    public void Huge_shifts_in_wide_rows_give_a_readable_packet_below_1_kB(int width)
     {
         var random = new PortableRandom(3);
         float[][] Rows(float shift) =>
@@ -292,7 +291,7 @@ public sealed class RelativeSpecialistTests
         };
         var cut = new RelativeCut([64, 32], new()).Cut(1, new(Rows(45), Rows(0), []), 1);
 
-        var packet = new RelativePackets(setup).Write([cut!], DateTimeOffset.UnixEpoch, withRanges: withRanges);
+        var packet = new RelativePackets(setup).Write([cut!], DateTimeOffset.UnixEpoch);
 
         Assert.InRange(packet.Length, 1, 1000);
         Assert.NotNull(PacketReader.Read(packet).Knowledge);

@@ -80,13 +80,6 @@ public sealed class AnnouncedEntitiesTests
     }
 
     [Fact]
-    public void A_request_of_a_released_controller_does_not_show_the_agent_as_lost() =>
-        Assert.Equal(
-            "{{ '' if value and 'ask' in value_json else 'ON' if value and value_json.state == 'online' else 'OFF' }}",
-            (string?)Announce(s_terms, new([]), "bakery")["agent"]?["val_tpl"]
-        );
-
-    [Fact]
     public void The_place_is_the_suggested_area()
     {
         var captions = new DeviceCaptions(DatasetCaptions.None, new() { Place = "Hall 1" });

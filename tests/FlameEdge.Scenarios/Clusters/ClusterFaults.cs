@@ -66,21 +66,6 @@ public sealed class ClusterFaults
         await MeasureAsync("NATS, secured", fleet, InTurn(cluster), isSilent: false);
     }
 
-    // The released agent has only the last node, and the job waits for all its trainers.
-    // Canoe is left out: that agent fails a worker which subscribes while a node is away, and a site subscribes late.
-    [Fact(Explicit = true)]
-    [Trait("long", "cluster-released")]
-    public async Task NATS_does_so_with_a_released_agent_whose_node_stays()
-    {
-        await using var cluster = new NatsCluster();
-        await cluster.StartAsync();
-        await using var fleet = await ClusterFleet.StartAsync(cluster, released: Setting("FLAMEEDGE_RELEASED_AGENT"));
-        var (_, output, _) = await fleet.Bench.CallAsync("doctor");
-        Assert.Contains($"agents that are not in cluster mode: {ClusterFleet.Agents[^1]};", output, StringComparison.Ordinal);
-        var nodes = InTurn(cluster).Where(node => node != cluster.Nodes[^1]);
-        await MeasureAsync("NATS, an agent of 59fe7813", fleet, nodes, isSilent: false, hasReleased: true);
-    }
-
     // The load balancer takes the first node that is there, and stays with it.
     [Fact(Explicit = true)]
     [Trait("long", "cluster-rabbitmq")]
@@ -101,30 +86,21 @@ public sealed class ClusterFaults
     private static IEnumerable<ClusterProcess> InTurn(BrokerCluster cluster) =>
         Enumerable.Repeat(cluster.Nodes, Times).SelectMany(static nodes => nodes);
 
-    private static async Task MeasureAsync(
-        string name,
-        ClusterFleet fleet,
-        IEnumerable<ClusterProcess> nodes,
-        bool isSilent,
-        bool hasReleased = false
-    )
+    private static async Task MeasureAsync(string name, ClusterFleet fleet, IEnumerable<ClusterProcess> nodes, bool isSilent)
     {
         List<(TimeSpan Job, TimeSpan Monitor)> pauses = [];
         try
         {
             foreach (var node in nodes)
             {
-                var requireHelp = hasReleased ? null : await ClusterCanoe.StartAsync(fleet.Bench);
+                var requireHelp = await ClusterCanoe.StartAsync(fleet.Bench);
                 pauses.Add(await fleet.OutliveAsync(isSilent ? node.SilenceAsync : node.KillAsync));
                 await fleet.Sensor.TestAsync();
-                await (requireHelp?.Invoke() ?? Task.CompletedTask);
+                await requireHelp();
                 await (isSilent ? node.ResumeAsync() : node.StartAgainAsync());
                 await fleet.UntilAcceptsAsync(node);
                 await fleet.DeleteAsync();
-                if (!hasReleased)
-                {
-                    await fleet.DeleteAsync(ClusterCanoe.Name);
-                }
+                await fleet.DeleteAsync(ClusterCanoe.Name);
             }
         }
         finally
@@ -140,7 +116,7 @@ public sealed class ClusterFaults
         var late = pauses.Count(static pause => pause.Job > s_goal || pause.Monitor > s_goal);
         var row = $"| {name} | {(isSilent ? "silent" : "killed")} | {pauses.Count} | {Spread(job)} | {Spread(monitor)} | {late} |";
         TestContext.Current.TestOutputHelper?.WriteLine(row);
-        Assert.True(job.Concat(monitor).Max() <= (isSilent ? s_silentLimit : s_goal) || hasReleased, row);
+        Assert.True(job.Concat(monitor).Max() <= (isSilent ? s_silentLimit : s_goal), row);
     }
 
     private static string Spread(List<TimeSpan> times) =>

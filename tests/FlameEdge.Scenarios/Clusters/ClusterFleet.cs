@@ -29,8 +29,7 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
     /// <summary>Starts all programs at a cluster that runs.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="identities">The certificates of a secured fleet; null for an open one.</param>
-    /// <param name="released">The program of the last agent, which then has only the last address; null for today's.</param>
-    public static async Task<ClusterFleet> StartAsync(BrokerCluster cluster, FleetIdentities? identities = null, string? released = null)
+    public static async Task<ClusterFleet> StartAsync(BrokerCluster cluster, FleetIdentities? identities = null)
     {
         var fleet = await FleetBench.StartAsync(cluster, identities);
         var started = new ClusterFleet(
@@ -41,7 +40,7 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
         );
         try
         {
-            await started.StartProgramsAsync(released);
+            await started.StartProgramsAsync();
             return started;
         }
         catch
@@ -97,7 +96,7 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
         await fleet.DisposeAsync();
     }
 
-    private async Task StartProgramsAsync(string? released)
+    private async Task StartProgramsAsync()
     {
         foreach (var node in cluster.Nodes)
         {
@@ -110,12 +109,6 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
         foreach (var (place, agent) in Agents.Index())
         {
             var first = place % addresses.Length;
-            if (released is not null && agent == Agents[^1])
-            {
-                fleet.StartProgram(agent, released, addresses[first]);
-                continue;
-            }
-
             string[] monitor = place == 0 ? ["--config", fleet.PathOf("monitor.json")] : [];
             string[] balanced = addresses.Length == 1 ? ["--cluster"] : [];
             fleet.StartAgent(agent, string.Join(',', addresses[first..].Concat(addresses[..first])), [.. monitor, .. balanced]);

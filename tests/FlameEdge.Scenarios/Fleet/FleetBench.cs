@@ -153,24 +153,21 @@ internal sealed class FleetBench : IAsyncDisposable
     public void StartAgent(string name) => StartAgent(name, Url);
 
     /// <summary>The same for an agent that reaches the broker at an address of its own.</summary>
-    public void StartAgent(string name, string url, params string[] more) => StartProgram(name, s_agent, url, more);
-
-    /// <summary>The same for another version of the agent.</summary>
-    public void StartProgram(string name, string program, string url, params string[] more)
+    public void StartAgent(string name, string url, params string[] more)
     {
         Directory.CreateDirectory(_folder[name, "data"]);
         string[] adapted = _profile is null ? [] : ["--set", $"broker.profile={_profile}"];
         string[] serve = ["serve", "--name", name, "--broker", url, "--state", _folder[name, "state"], "--data", _folder[name, "data"]];
-        Start(name, program, [.. serve, .. adapted, .. _identities?.AgentArguments(name) ?? [], .. more]);
+        Start(name, s_agent, [.. serve, .. adapted, .. _identities?.AgentArguments(name) ?? [], .. more]);
     }
 
-    /// <summary>Starts an agent with a configuration; <paramref name="program"/> is another version of the agent.</summary>
-    public void StartAgentWith(string name, string configuration, string? program = null)
+    /// <summary>Starts an agent with a configuration.</summary>
+    public void StartAgentWith(string name, string configuration)
     {
         Directory.CreateDirectory(_folder[name]);
         File.WriteAllText(_folder[name, "agent.json"], configuration);
         string[] places = ["--state", _folder[name, "state"], "--config", _folder[name, "agent.json"]];
-        Start(name, program ?? s_agent, ["serve", "--name", name, "--broker", Url, .. places]);
+        Start(name, s_agent, ["serve", "--name", name, "--broker", Url, .. places]);
     }
 
     /// <summary>Starts a controller, or starts it again.</summary>

@@ -27,18 +27,17 @@ internal sealed class StandbyFleet(FleetBench fleet)
     private string Standby => Controllers[(_takeovers + 1) % 2];
 
     /// <summary>Starts the agents and the first controller, and waits for its first task.</summary>
-    /// <param name="released">The program of the agents <c>gw-2</c> and <c>spare-b</c>; null for today's.</param>
-    public async Task StartAsync(string? released = null)
+    public async Task StartAsync()
     {
         fleet.StartController(Active);
-        Array.ForEach(Agents, agent => StartAgent(agent, released));
+        Array.ForEach(Agents, agent => fleet.StartAgent(agent));
         await fleet.ReadyAsync(Agents);
         await fleet.LoggedAsync($"\"controller\":\"{Active}\"");
     }
 
     /// <summary>Runs a job. The active controller and the aggregator's agent are killed in its middle, and their folders deleted.</summary>
     /// <returns>The time until rounds went on.</returns>
-    public async Task<TimeSpan> TakeOverAsync(string? released = null)
+    public async Task<TimeSpan> TakeOverAsync()
     {
         var expected = await Undisturbed.Of(s_job);
         await StartStandbyAsync();
@@ -55,7 +54,7 @@ internal sealed class StandbyFleet(FleetBench fleet)
         );
         var pause = Stopwatch.GetElapsedTime(start);
 
-        StartAgent(home, released);
+        fleet.StartAgent(home);
         Assert.Equal(Active, (await fleet.UntilAsync(s_job.Name, JobPhase.Completed)).Controller);
         Undisturbed.RequireSame(expected, fleet.ResultOf(s_job.Name), fleet.History);
         Assert.Empty(fleet.Twice);
@@ -86,18 +85,6 @@ internal sealed class StandbyFleet(FleetBench fleet)
         var known = fleet.History.Length;
         fleet.StartController(Standby, "--standby");
         return fleet.LoggedAsync($"the standby has a copy of '{Active}'", known);
-    }
-
-    private void StartAgent(string name, string? released)
-    {
-        if (released is not null && name is ("gw-2" or "spare-b"))
-        {
-            fleet.StartProgram(name, released, fleet.Url);
-        }
-        else
-        {
-            fleet.StartAgent(name);
-        }
     }
 
     // Returns the aggregator's agent.

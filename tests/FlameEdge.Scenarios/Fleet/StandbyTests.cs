@@ -60,15 +60,14 @@ public sealed class StandbyTests
     public async Task No_worker_runs_twice_and_rounds_go_on_within_15_s()
     {
         var times = int.Parse(Environment.GetEnvironmentVariable("FLAMEEDGE_TAKEOVERS") ?? "1", CultureInfo.InvariantCulture);
-        var released = Environment.GetEnvironmentVariable("FLAMEEDGE_RELEASED_AGENT") is { Length: > 0 } program ? program : null;
         await using var broker = await Mosquitto.StartAsync();
         await using var bench = await FleetBench.StartAsync(broker);
         var fleet = new StandbyFleet(bench);
-        await fleet.StartAsync(released);
+        await fleet.StartAsync();
         List<TimeSpan> pauses = [];
         while (pauses.Count < times)
         {
-            pauses.Add(await fleet.TakeOverAsync(released));
+            pauses.Add(await fleet.TakeOverAsync());
             await fleet.DeleteAsync();
         }
 
@@ -78,6 +77,6 @@ public sealed class StandbyTests
         var late = pauses.Count(static one => one > s_goal);
         var row = string.Create(CultureInfo.InvariantCulture, $"| {times} | {median:0.0} | {longest:0.0} | {late} |");
         TestContext.Current.TestOutputHelper?.WriteLine(row);
-        Assert.True(released is not null || pauses[^1] <= s_goal, row);
+        Assert.True(pauses[^1] <= s_goal, row);
     }
 }

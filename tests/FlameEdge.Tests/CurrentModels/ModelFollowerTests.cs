@@ -225,18 +225,6 @@ public sealed class ModelFollowerTests : IClassFixture<TwoPredictors>, IAsyncDis
         await Eventually.HoldsAsync(() => model.Version == expected);
     }
 
-    [Fact]
-    public async Task A_controller_without_versions_gives_the_model_of_its_completed_run()
-    {
-        var predictor = await (_fleet.Predictors["presses"] = _fleet.Predictors[Second]);
-        var model = Start();
-
-        _fleet.Post(versions: null, count: null);
-
-        await model.WaitAsync(TestContext.Current.CancellationToken);
-        Assert.Equal($"presses@{Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(predictor))[..8]}", model.Version);
-    }
-
     private async Task<CurrentModel> StartWithFirstAsync()
     {
         var model = Start();

@@ -18,9 +18,9 @@ public sealed class ProblemReadingTests
     [InlineData(Birth, "online", "a now", false, "dead-controller failed-job", "may be out of date")]
     [InlineData(Standby, "online", "a before", true, "dead-controller failed-job", "may be out of date")]
     [InlineData(Birth, "lost", null, true, "dead-controller", "failed jobs and faults of models are not shown")]
-    [InlineData(Birth, "online", null, true, "", "Controllers up to 0.4.0 publish none")]
-    [InlineData(Birth, "online", "a before", true, "", "Controllers up to 0.4.0 publish none")]
-    [InlineData("", "online", "a before", true, "", "Controllers up to 0.4.0 publish none")]
+    [InlineData(Birth, "online", null, true, "", "Check that the broker lets it write")]
+    [InlineData(Birth, "online", "a before", true, "", "Check that the broker lets it write")]
+    [InlineData("", "online", "a before", true, "", "Check that the broker lets it write")]
     [InlineData(Birth, "online", "b other", true, "", "from the controller 'b'")]
     public void Only_the_list_of_a_working_controller_is_without_doubt(
         string birth,

@@ -116,17 +116,6 @@ public sealed class ChartTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task The_single_range_of_a_released_agent_is_not_drawn_over_all_times()
-    {
-        await using var fleet = await StartAsync();
-        await using var agent = await AgentAsync(fleet, _ => Rows(10, 1, 5).Replace("[],", "[[3,6]],", StringComparison.Ordinal));
-        await using var tab = await OpenAsync(fleet);
-
-        Assert.Equal("false", await tab.ReadAsync($"/usual/.test({Plot}.innerHTML + {Summary})"));
-        Assert.Contains("Update the agent", await tab.TextAsync(".reading"), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Dates_in_the_address_show_the_hourly_figures_of_that_time()
     {
         const int Day = 24 * 60;

@@ -78,8 +78,7 @@ internal sealed class LoginPage : IAsyncDisposable
     }
 
     /// <summary>Posts an open incident of <see cref="Press1"/>.</summary>
-    /// <param name="takesNames">Null for a released agent.</param>
-    public Task PostAsync(bool? takesNames = true, string id = "press-1") =>
+    public Task PostAsync(string id = "press-1") =>
         Line.Live.PostAsync(
             new(Line.Agent, "presses", id, LiveKind.State),
             JsonSerializer.SerializeToUtf8Bytes(
@@ -90,7 +89,6 @@ internal sealed class LoginPage : IAsyncDisposable
                     Alarm = true,
                     Text = "oil is 85, above the limit of 80",
                     Incident = new("i1", OpenPage.Noon, "oil is too hot", "new"),
-                    TakesNames = takesNames,
                 },
                 LiveJson.Default.LiveState
             ),

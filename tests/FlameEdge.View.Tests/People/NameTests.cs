@@ -11,14 +11,13 @@ namespace FlameEdge.View.Tests.People;
 public class NameTests
 {
     [Theory]
-    [InlineData("Anna", true, "by Anna: pause 8h", """{"class":"usual","by":"Anna"}""")]
-    [InlineData("Anna", null, "pause 8h", "usual")] // A released agent.
-    [InlineData("key", true, "pause 8h", "usual")]
-    [InlineData("password", true, "pause 8h", "usual")]
-    public async Task Only_a_login_gives_a_name(string who, bool? takesNames, string command, string answer)
+    [InlineData("Anna", "by Anna: pause 8h", """{"class":"usual","by":"Anna"}""")]
+    [InlineData("key", "pause 8h", "usual")]
+    [InlineData("password", "pause 8h", "usual")]
+    public async Task Only_a_login_gives_a_name(string who, string command, string answer)
     {
         await using var page = await StartAsync(hasPassword: who == "password");
-        var browser = await OpenAsync(page, who, takesNames);
+        var browser = await OpenAsync(page, who);
         var commanded = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Command);
         var answered = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Answer);
 
@@ -54,7 +53,7 @@ public class NameTests
     {
         const string Answer = """ {"class":"usual","by":"Bob"}""";
         await using var page = await StartAsync();
-        var browser = await OpenAsync(page, who, takesNames: true);
+        var browser = await OpenAsync(page, who);
         var answered = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Answer);
 
         await page.PressAsync(browser, "/api/answer", new { id = Press1, answer = Answer });
@@ -67,9 +66,9 @@ public class NameTests
     }
 
     // The server knows the device when this returns.
-    private static async Task<HttpClient> OpenAsync(LoginPage page, string who, bool? takesNames)
+    private static async Task<HttpClient> OpenAsync(LoginPage page, string who)
     {
-        await page.PostAsync(takesNames);
+        await page.PostAsync();
         var browser = await page.BrowserAsync(who == "Anna" ? who : null);
         if (who == "password")
         {

@@ -3,7 +3,7 @@ namespace FlameEdge.Models.Description;
 /// <summary>The features that the key <c>calendar</c> makes from the time of a row.</summary>
 internal static class CalendarFeatures
 {
-    /// <summary>Their <see cref="DescribedFeature.Kind"/>. Releases up to 3bb77835 refuse a description that has it.</summary>
+    /// <summary>Their <see cref="DescribedFeature.Kind"/>.</summary>
     public const string Kind = "calendar";
 
     /// <summary>What an agent that can make them lists under <c>supports</c>.</summary>

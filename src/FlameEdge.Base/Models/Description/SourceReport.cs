@@ -4,9 +4,7 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>A report with the name of its dataset.</summary>
 /// <param name="From">The dataset, as the job names it.</param>
-/// <param name="Report">
-/// The report. If the rules matter, it follows <see cref="DataRules.Former"/>, because agents of released versions read it.
-/// </param>
+/// <param name="Report">The report. If the rules matter, it follows <see cref="DataRules.Former"/>, as stored runs may.</param>
 internal sealed record SourceReport(string From, DataReport Report)
 {
     /// <summary>The report under <see cref="DataRules.Current"/>; null if the rules make no difference.</summary>

@@ -31,7 +31,7 @@ internal sealed class ImpairmentCause(string dataset) : ICauseSource
         : Verdict.CannotTell;
 
     /// <inheritdoc/>
-    /// <remarks>Released tools and dashboards know the kind <c>silent</c>, and it means the same to people: values are missing.</remarks>
+    /// <remarks>Its kind is <c>silent</c>, which means the same to people: values are missing.</remarks>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time) =>
         cause ?? LiveAlarm.Of(CauseKind.Silence, dataset, new(Why ?? string.Empty), AlarmWords.Major, time.Utc);
 

@@ -76,11 +76,11 @@ export class History {
     await asking;
   }
 
-  /** Reads more windows of `[from, to]`. Released agents report no `heard`, and cannot send a time that ends in the past. */
+  /** Reads more windows of `[from, to]`. */
   lookAt(view) {
     this.#view = view;
     clearTimeout(this.#closeTimer);
-    if (view !== null && this.#isThinned && this.device().heard) {
+    if (view !== null && this.#isThinned) {
       this.#closeTimer = setTimeout(() => this.#readClosely(view), settleTime);
     }
   }

@@ -198,12 +198,10 @@ export class Past {
 }
 
 // What the lines stand for, and what the agent cannot show.
-function remarksOn({ hours, days, from, readAt, signals }) {
+function remarksOn({ hours, days, from, readAt }) {
   const age = Math.floor((readAt - from) / units.days);
   return [
     hours ? `Each value is the mean of ${hours} h from its time on. Zoom in for more detail.` : "",
-    !hours && age > week / 24 ? "This agent stores only 7 days. Update it to keep hourly figures." : "",
     hours && age > days ? `This agent stores hourly figures of ${days} days.` : "",
-    typeof days !== "number" && signals.some(({ usual }) => usual) ? "Update the agent to see the usual range of each moment." : "",
   ];
 }

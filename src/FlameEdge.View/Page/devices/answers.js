@@ -44,9 +44,7 @@ export class Answers {
    */
   show(row, classes, words, shown = null) {
     const own = [...new Set([...classes, ...row.classLists.find(list => list.agent === row.agent)?.classes ?? []])];
-
-    // Released agents report no `heard`, and refuse an answer with further keys.
-    const canAdd = Boolean(row.heard) && own.length > 0;
+    const canAdd = own.length > 0;
     const others = canAdd ? othersOf(row, own) : [];
     const key = JSON.stringify([own, others, words, shown, canAdd]);
     if (key === this.#key) {

@@ -87,6 +87,6 @@ function needOf(worker) {
     return `${nameOf(worker)}: ${conditions[worker.condition].word}${worker.reason ? `, ${worker.reason}` : ""}`;
   }
 
-  const silent = `${nameOf(worker)} has not reported its rows: it waits for the others, or runs an earlier version`;
+  const silent = `${nameOf(worker)} has not reported its rows: it waits for the others`;
   return worker.reason || (worker.known ? null : silent);
 }

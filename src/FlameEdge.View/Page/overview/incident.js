@@ -10,7 +10,7 @@ const notice = /; counts as usual after (.+?) unless you answer 'unusual'/;
 
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** True if a device needs a card. Released agents have alarms without incidents. */
+/** True if a device needs a card. */
 export const isOpen = row => row.condition === "alarm" || Boolean(row.alarm) || (Boolean(row.incident) && row.incident.state !== "closed");
 
 /** When the incident began. */

@@ -203,31 +203,6 @@ public class DataAgreementTests
         }
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public async Task A_worker_of_an_earlier_version_takes_part_with_its_own_numbering(int earlier)
-    {
-        var plan = TestJobs.Flat(2, s_rounds, s_training);
-        var hub = new MemoryHub();
-        var files = Files(s_all, s_all);
-        var old = new InMemoryJob(plan)
-        {
-            Hub = hub,
-            Workers = [plan.Workers[earlier].Id],
-            Load = spec => files.LoadAsync(spec, null, default).Result.Rows,
-        };
-        old.Time = _clock;
-
-        await Task.WhenAll([
-            old.RunAsync(),
-            .. plan.Workers.Where((_, index) => index != earlier).Select(worker => Process(plan, hub, files, worker).RunAsync()),
-        ]);
-
-        Assert.Equal(3, files.Used.Count);
-        Assert.All(files.Used.Values, classes => Assert.Equal(s_all, classes));
-    }
-
     [Fact]
     public async Task A_resumed_run_keeps_the_classes_it_began_with()
     {

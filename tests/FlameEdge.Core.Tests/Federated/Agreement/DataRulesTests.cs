@@ -1,8 +1,5 @@
-using System.Buffers;
 using System.Collections.Concurrent;
 using System.Text;
-using System.Text.Json.Nodes;
-using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models;
@@ -15,7 +12,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Agreement;
 
-/// <summary>A run that version 59fe7813 began, and a job with such an agent, keep their columns, classes and rows.</summary>
+/// <summary>A run that version 59fe7813 began keeps its columns, classes and rows.</summary>
 [Collection(VirtualClock.Alone)]
 public class DataRulesTests : TemporaryFiles
 {
@@ -40,15 +37,11 @@ public class DataRulesTests : TemporaryFiles
     private readonly VirtualClock _clock = new();
 
     [Theory]
-    [InlineData("flat", null, Current)]
-    [InlineData("flat", "trainer_1", Former)]
-    [InlineData("tree", null, Current)]
-    [InlineData("tree", "trainer_1", Former)]
-    [InlineData("ring", null, Current)]
-    [InlineData("ring", "trainer_1", Former)]
-    [InlineData("hybrid", null, Current)]
-    [InlineData("hybrid", "trainer_3", Former)]
-    public async Task A_job_uses_the_rules_that_all_its_agents_know(string topology, string? released, string loaded)
+    [InlineData("flat")]
+    [InlineData("tree")]
+    [InlineData("ring")]
+    [InlineData("hybrid")]
+    public async Task A_new_run_has_the_current_rules(string topology)
     {
         var plan = topology switch
         {
@@ -59,21 +52,9 @@ public class DataRulesTests : TemporaryFiles
         };
         var files = new Files(Source());
 
-        await RunApartAsync(plan, files, new(), released);
+        await RunApartAsync(plan, files, new());
 
-        Assert.Equal([loaded], files.Loaded.Distinct());
-    }
-
-    [Fact]
-    public async Task A_released_aggregator_reads_the_report_that_its_own_agents_would_send()
-    {
-        var dataset = new DatasetSpec { Id = new("fan"), Source = Source() };
-        var report = await BothRules.SurveyAsync(new FileDatasets(new()), dataset, TestContext.Current.CancellationToken);
-
-        var sent = JsonNode.Parse(DataMessage.Of([report!]).Body.ToArray())![0]!["report"]!;
-
-        Assert.Equal(["heat"], sent["columns"]!.AsArray().Select(column => (string?)column!["column"]));
-        Assert.Equal(3, sent["classes"]!.AsArray().Count);
+        Assert.Equal([Current], files.Loaded.Distinct());
     }
 
     [Theory]
@@ -122,7 +103,7 @@ public class DataRulesTests : TemporaryFiles
             Label = "state",
         };
 
-    private Task RunApartAsync(JobPlan plan, Files files, MemoryStateStore state, string? released = null)
+    private Task RunApartAsync(JobPlan plan, Files files, MemoryStateStore state)
     {
         var hub = new MemoryHub();
         return _clock.RunAsync(
@@ -135,7 +116,6 @@ public class DataRulesTests : TemporaryFiles
                         Datasets = files,
                         State = state,
                         Time = _clock,
-                        Around = backend => worker.Id.Value == released ? new ReleasedBackend(backend) : backend,
                     }.RunAsync()
                 )
             )
@@ -170,46 +150,5 @@ public class DataRulesTests : TemporaryFiles
 
         public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
             Task.FromResult(description);
-    }
-
-    private sealed class ReleasedBackend(IChannelBackend inner) : IChannelBackend
-    {
-        public string Name => inner.Name;
-
-        public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
-            new ReleasedChannel(await inner.OpenAsync(endpoint, cancellationToken));
-
-        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
-    }
-
-    // Sends reports with the head that version 59fe7813 writes.
-    private sealed class ReleasedChannel(IChannel inner) : IChannel
-    {
-        public ChannelEndpoint Endpoint => inner.Endpoint;
-
-        public IReadOnlyList<Peer> Peers => inner.Peers;
-
-        public Task JoinAsync(PeerCard card, CancellationToken cancellationToken) => inner.JoinAsync(card, cancellationToken);
-
-        public Task LeaveAsync(CancellationToken cancellationToken) => inner.LeaveAsync(cancellationToken);
-
-        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
-            inner.SendAsync(
-                to,
-                DataMessage.HeadOf(message)?.Step == DataHead.Report
-                    ? message with
-                    {
-                        Head = """{"step":"report"}"""u8.ToArray(),
-                    }
-                    : message,
-                cancellationToken
-            );
-
-        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
-            inner.BroadcastAsync(message, quorum, cancellationToken);
-
-        public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => inner.ReceiveAsync(cancellationToken);
-
-        public ValueTask DisposeAsync() => inner.DisposeAsync();
     }
 }
