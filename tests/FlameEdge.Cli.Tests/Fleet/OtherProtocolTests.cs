@@ -34,14 +34,7 @@ public sealed class OtherProtocolTests
 
         var paused = await Outcome.OfAsync(["job", "pause", "demo", .. options]);
         var listed = await Outcome.OfAsync(["fleet", "list", .. options]);
-        await using var client = await FlameEdgeClient.ConnectAsync(
-            new()
-            {
-                Mqtt = new() { Broker = broker.Uri },
-                Controller = name,
-            },
-            cancellationToken: Token
-        );
+        await using var client = new FlameEdgeClient(new FlameEdgeClientOptions { Mqtt = { Broker = broker.Uri }, Controller = name });
         var fetched = await Assert.ThrowsAsync<JobFailedException>(() => client.ReadRoundsAsync("demo", Token));
 
         Assert.Equal((ExitCode.JobFailed, ExitCode.Ok), (paused.Code, listed.Code));
