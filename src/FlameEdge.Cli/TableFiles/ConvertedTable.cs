@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.TableFiles;
@@ -13,7 +14,7 @@ internal sealed class ConvertedTable(string path) : IDisposable
     public string Source => path;
 
     /// <summary>The text.</summary>
-    public ScratchFile Text { get; } = new(path);
+    public ScratchFile Text { get; } = TableLimits.ScratchFor(path);
 
     /// <summary>The separator that was written; null for a text that was only unpacked.</summary>
     public char? Separator { get; set; }

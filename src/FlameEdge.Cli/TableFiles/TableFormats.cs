@@ -63,7 +63,7 @@ internal static class TableFormats
         }
 
         var entry = ZipEntries.Choose(archive, table);
-        using var inner = HasExtension(entry.Name) ? new ScratchFile(table.Source) : null;
+        using var inner = HasExtension(entry.Name) ? TableLimits.ScratchFor(table.Source) : null;
         ZipEntries.Unpack(entry, inner ?? table.Text);
         if (inner is not null)
         {

@@ -1,4 +1,5 @@
 using FlameEdge.Data;
+using FlameEdge.Files;
 
 namespace FlameEdge.Cli.TableFiles;
 
@@ -14,6 +15,16 @@ internal static class TableLimits
     // More rows or cells of a usual length do not fit into UnpackedBytes.
     private const long Rows = 50_000_000;
     private const long Cells = 500_000_000;
+
+    /// <summary>A temporary file for the unpacked content of a file. It rejects content that is too large.</summary>
+    public static ScratchFile ScratchFor(string path)
+    {
+        var folder = Path.GetTempPath();
+        return new(folder, Unwritable) { RequireSize = bytes => RequireSize(path, bytes) };
+
+        Exception Unwritable(Exception error) =>
+            SourceFile.Fault(path, $"it cannot be unpacked in {folder} ({error.Message}); name a folder with enough room in TMPDIR", error);
+    }
 
     /// <summary>Rejects content that is too large.</summary>
     public static void RequireSize(string path, double bytes)

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.IO.Hashing;
 using FlameEdge.Data;
+using FlameEdge.Files;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.TableFiles;

@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -33,7 +34,7 @@ internal sealed class CopiedRows : IDisposable
         ScratchFile? file = null;
         try
         {
-            file = new(folder);
+            file = new(folder, Unwritable);
             var text = new StreamWriter(file.End, s_utf8, BufferChars, leaveOpen: true);
             var written = new RowWriter(text, code.Name);
             await CopyAsync(code, written, time, cancellationToken);
@@ -44,12 +45,15 @@ internal sealed class CopiedRows : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw SourceFile.Fault(code.Name, $"the rows cannot be copied to {folder} ({error.Message}); make room there", error);
+            throw Unwritable(error);
         }
         finally
         {
             file?.Dispose();
         }
+
+        DatasetException Unwritable(Exception error) =>
+            SourceFile.Fault(code.Name, $"the rows cannot be copied to {folder} ({error.Message}); make room there", error);
     }
 
     /// <summary>Reads the copy as a table.</summary>

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 
 namespace FlameEdge.Live.Playing.Reading;
 
@@ -13,7 +14,7 @@ internal sealed class SortedRows : IDisposable
     // The buffers of all runs together, while they are merged.
     private const int MergeBytes = 1 << 20;
 
-    private readonly FileStream _file;
+    private readonly ScratchFile _file = new(Path.GetTempPath(), Unwritable);
     private readonly int _rowBytes;
 
     // The index of the first row of each sorted run. A file that is already sorted is one run.
@@ -23,21 +24,7 @@ internal sealed class SortedRows : IDisposable
 
     /// <param name="fields">Values of a row.</param>
     /// <exception cref="StateException">The temporary folder cannot be written.</exception>
-    public SortedRows(int fields)
-    {
-        _rowBytes = HeadBytes + (fields * sizeof(double));
-        try
-        {
-            _file = new(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, 0, FileOptions.DeleteOnClose);
-
-            // The file is deleted while it is open, so a kill leaves nothing behind.
-            File.Delete(_file.Name);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw Unwritable(error);
-        }
-    }
+    public SortedRows(int fields) => _rowBytes = HeadBytes + (fields * sizeof(double));
 
     /// <summary>Adds some rows, in any order.</summary>
     /// <exception cref="StateException">The temporary folder is full.</exception>
@@ -57,12 +44,8 @@ internal sealed class SortedRows : IDisposable
 
         try
         {
-            RandomAccess.Write(_file.SafeFileHandle, bytes.AsSpan(0, rows.Count * _rowBytes), _count * _rowBytes);
+            _file.Append(bytes.AsSpan(0, rows.Count * _rowBytes));
             _count += rows.Count;
-        }
-        catch (IOException error)
-        {
-            throw Unwritable(error);
         }
         finally
         {
@@ -123,11 +106,11 @@ internal sealed class SortedRows : IDisposable
     {
         var held = (int)Math.Clamp(MergeBytes / _runs.Count / _rowBytes, 1, end - first);
         var bytes = new byte[held * _rowBytes];
+        using var file = _file.OpenRead(first * _rowBytes);
         for (; first < end; first += held)
         {
             var count = (int)Math.Min(held, end - first);
-            _file.Position = first * _rowBytes;
-            _file.ReadExactly(bytes, 0, count * _rowBytes);
+            file.ReadExactly(bytes, 0, count * _rowBytes);
             for (var at = 0; at < count; at++)
             {
                 yield return RowOf(bytes.AsSpan(at * _rowBytes, _rowBytes));
