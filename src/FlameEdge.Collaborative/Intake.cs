@@ -31,7 +31,7 @@ internal sealed class Intake(
     private const int SettledBatches = 20;
     private readonly PortableRandom _random = new(setup.Seed, 2);
     private readonly ulong[] _labelIds = setup.LabelIds;
-    private readonly List<Arrival> _waiting = [];
+    private readonly WaitingPackets _waiting = new(setup, clock);
     private readonly HashSet<(ulong Content, ulong Label)> _known = [];
     private readonly OrderedDictionary<int, Stage> _cold = [];
     private readonly long[] _arrivals = new long[setup.Classes.Count];
@@ -63,18 +63,18 @@ internal sealed class Intake(
     public void Forget(int label)
     {
         _cold.Remove(label);
-        _waiting.RemoveAll(arrival => arrival.Knowledge.LabelId == _labelIds[label]);
+        _waiting.All.RemoveAll(arrival => arrival.Knowledge.LabelId == _labelIds[label]);
         ensemble.Of(label).ToList().ForEach(ensemble.Remove);
     }
 
     /// <summary>The classes whose packets wait, unused, for rows that can test them.</summary>
-    public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_labelIds, arrival.Knowledge.LabelId));
+    public IEnumerable<int> Waiting => _waiting.Labels;
 
     /// <summary>Queues a packet for the next batch.</summary>
     /// <exception cref="PayloadException">The bytes are not a knowledge packet.</exception>
     public void Deliver(ReadOnlySpan<byte> bytes, string helper)
     {
-        _waiting.AddRange(ArrivalsOf(bytes, helper).Where(arrival => _known.Add((arrival.Origin.Content, arrival.Knowledge.LabelId))));
+        _waiting.All.AddRange(ArrivalsOf(bytes, helper).Where(arrival => _known.Add((arrival.Origin.Content, arrival.Knowledge.LabelId))));
     }
 
     /// <summary>Tests the wanted specialists of a packet, and installs none. A stage is null if it does not fit this site.</summary>
@@ -82,7 +82,7 @@ internal sealed class Intake(
     internal IEnumerable<(Verdict Verdict, Stage? Stage)> Inspect(ReadOnlySpan<byte> bytes, string helper, IReadOnlySet<ulong> wanted) =>
         ArrivalsOf(bytes, helper)
             .Where(arrival => wanted.Contains(arrival.Knowledge.LabelId))
-            .Select(arrival => (VerdictOn(arrival, Test(arrival, out var stage)), stage));
+            .Select(arrival => (_waiting.VerdictOn(arrival, Test(arrival, out var stage)), stage));
 
     /// <summary>Counts the labels of a batch towards the hand-over: η_c = min(1, n_c / n₀), n_c the rows of c since help came.</summary>
     public void Count(ReadOnlySpan<int> labels)
@@ -101,33 +101,8 @@ internal sealed class Intake(
     public bool IsHandedOver(int label) => _arrivals[label] >= settings.HandOverExamples;
 
     /// <summary>Installs the received specialists that pass the gate, and returns the verdicts.</summary>
-    public IReadOnlyList<Verdict> Install()
-    {
-        List<Verdict> verdicts = [];
-        foreach (var arrival in _waiting.ToArray())
-        {
-            var refusal = Admit(arrival);
-            if (refusal != Refusal.Untested)
-            {
-                _waiting.Remove(arrival);
-                if (refusal == Refusal.DoesNotSeparate)
-                {
-                    // The same packet may pass the gate later, with more rows of the class.
-                    _known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
-                }
-
-                verdicts.Add(VerdictOn(arrival, refusal));
-            }
-            else if (settings.IsLive && !arrival.IsReported)
-            {
-                // The next label of a live site may be days away, so people must see why the packet waits.
-                arrival.IsReported = true;
-                verdicts.Add(VerdictOn(arrival, refusal));
-            }
-        }
-
-        return verdicts;
-    }
+    /// <remarks>The next label of a live site may be days away, so people must see why a packet waits.</remarks>
+    public IReadOnlyList<Verdict> Install() => _waiting.Admit(Admit, reportsUntested: settings.IsLive);
 
     /// <summary>Rates the stages on the last combined batch, and evicts the harmful ones.</summary>
     public IReadOnlyList<Verdict> Review(ReadOnlySpan<float> own, ReadOnlySpan<float> combined, ReadOnlySpan<int> labels)
@@ -162,11 +137,7 @@ internal sealed class Intake(
     /// True if an active, retired or waiting stage came from <paramref name="helper"/> and was extracted from this model.
     /// </summary>
     public bool Descends(ulong modelHash, string helper) =>
-        ensemble
-            .Stages.Concat(_cold.Values)
-            .Select(stage => stage.Origin)
-            .Concat(_waiting.Select(arrival => arrival.Origin))
-            .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        _waiting.Descends(modelHash, helper, ensemble.Stages.Concat(_cold.Values).Select(stage => stage.Origin));
 
     /// <summary>Retires and returns the stages that the site's network no longer needs, judged by results and not by age.</summary>
     public IReadOnlyList<Stage> Retire()
@@ -209,9 +180,6 @@ internal sealed class Intake(
         return true;
     }
 
-    private Verdict VerdictOn(Arrival arrival, Refusal? refusal) =>
-        new(setup.Name, arrival.Origin.Helper, arrival.Knowledge.LabelId, arrival.Origin.Content, refusal, 0);
-
     private Refusal? Fault(Stage stage)
     {
         if (stage.Gain < EvictBelow)
@@ -242,6 +210,11 @@ internal sealed class Intake(
         if (refusal is null && stage is not null)
         {
             Install(stage, arrival);
+        }
+        else if (refusal == Refusal.DoesNotSeparate)
+        {
+            // The same packet may pass the gate later, with more rows of the class.
+            _known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
         }
 
         return refusal;
@@ -386,19 +359,7 @@ internal sealed class Intake(
     {
         var packet = PacketReader.Read(bytes).Knowledge
             ?? throw new PayloadException($"{setup.Name} asked {helper} for specialists, but received a whole model");
-        var copy = bytes.ToArray();
-        return packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, copy, helper));
-    }
-
-    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper, DateTimeOffset? expires = null)
-    {
-        var origin = new PacketOrigin(
-            helper,
-            PacketWriter.ContentHash(bytes),
-            knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
-            expires ?? packet.ExpiresAfter(clock.GetUtcNow())
-        );
-        return new(packet, knowledge, origin, bytes);
+        return _waiting.ArrivalsOf(packet, bytes.ToArray(), helper);
     }
 
     private Stage StageOf(Arrival arrival, int label) =>
@@ -426,11 +387,7 @@ internal sealed class Intake(
     void IRemembered.Write(SnapshotWriter writer)
     {
         writer.Random(_random);
-        writer.Expiring(
-            _waiting,
-            static arrival => arrival.Origin.Expires,
-            arrival => Write(writer, arrival.Bytes, arrival.Origin.Helper, arrival.Knowledge.LabelId)
-        );
+        _waiting.Write(writer);
         writer.Items(_known, entry =>
         {
             writer.Hash(entry.Content);
@@ -446,8 +403,7 @@ internal sealed class Intake(
     void IRemembered.Read(SnapshotReader reader)
     {
         reader.Random(_random);
-        _waiting.Clear();
-        _waiting.AddRange(reader.Expiring(expires => ReadArrival(reader, expires)));
+        _waiting.Read(reader);
         _known.Clear();
         _known.UnionWith(reader.Items(() => (reader.Hash(), reader.Hash())));
         foreach (var stage in reader.Items(() => ReadStage(reader)))
@@ -476,7 +432,7 @@ internal sealed class Intake(
 
     internal void Write(SnapshotWriter writer, Stage stage)
     {
-        Write(writer, stage.Packet.Span, stage.Origin.Helper, _labelIds[stage.Label]);
+        WaitingPackets.Write(writer, stage.Packet.Span, stage.Origin.Helper, _labelIds[stage.Label]);
         writer.Hash(stage.Origin.Content);
         ((IRemembered)stage).Write(writer);
         var (places, values) = lineage.Overwritten(stage);
@@ -484,37 +440,14 @@ internal sealed class Intake(
         writer.Floats(values);
     }
 
-    private static void Write(SnapshotWriter writer, ReadOnlySpan<byte> packet, string helper, ulong label)
-    {
-        writer.Blob(packet);
-        writer.Text(helper);
-        writer.Hash(label);
-    }
-
-    private Arrival ReadArrival(SnapshotReader reader, DateTimeOffset? expires = null)
-    {
-        var bytes = reader.Blob();
-        var helper = reader.Text();
-        var label = reader.Hash();
-        var packet = PacketReader.Read(bytes).Knowledge;
-        var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
-        SnapshotReader.Require(knowledge is not null, "a packet lacks its class");
-        return ArrivalOf(packet!, knowledge!, bytes, helper, expires); // Require has checked both for null.
-    }
-
     internal Stage ReadStage(SnapshotReader reader)
     {
-        var arrival = ReadArrival(reader);
+        var arrival = _waiting.ReadArrival(reader);
         var label = Array.IndexOf(_labelIds, arrival.Knowledge.LabelId);
         SnapshotReader.Require(label >= 0, "a specialist is for a class that is unknown here");
         var stage = StageOf(arrival with { Origin = arrival.Origin with { Content = reader.Hash() } }, label);
         ((IRemembered)stage).Read(reader);
         lineage.Remember(stage, reader.Wholes(), reader.Floats());
         return stage;
-    }
-
-    private sealed record Arrival(KnowledgePacket Packet, ClassKnowledge Knowledge, PacketOrigin Origin, byte[] Bytes)
-    {
-        public bool IsReported { get; set; }
     }
 }

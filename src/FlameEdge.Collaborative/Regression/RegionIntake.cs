@@ -27,13 +27,13 @@ internal sealed class RegionIntake(
     private const int MaxWaiting = 64;
     private const int MaxUnits = 4096;
     private readonly ulong[] _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
-    private readonly List<Arrival> _waiting = [];
+    private readonly WaitingPackets _waiting = new(setup, clock);
 
     /// <summary>The hashes of the revoked models.</summary>
     public HashSet<ulong> Revoked { get; } = [];
 
     /// <summary>Regions whose packets wait for rows that can test them.</summary>
-    public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_regionIds, arrival.Knowledge.LabelId));
+    public IEnumerable<int> Waiting => _waiting.Labels;
 
     /// <summary>Queues a packet for the next batch. If more than 64 regions wait, the oldest are dropped.</summary>
     /// <exception cref="PayloadException">The bytes are not a packet of regions.</exception>
@@ -44,11 +44,10 @@ internal sealed class RegionIntake(
             throw new PayloadException($"{setup.Name} asked {helper} for regions of a value, but received classes");
         }
 
-        var kept = bytes.ToArray();
-        _waiting.AddRange(packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, kept, helper)));
-        while (_waiting.Count > MaxWaiting)
+        _waiting.All.AddRange(_waiting.ArrivalsOf(packet, bytes.ToArray(), helper));
+        while (_waiting.All.Count > MaxWaiting)
         {
-            _waiting.RemoveAt(0);
+            _waiting.All.RemoveAt(0);
             Queues.CountDrop("Canoe packets");
         }
     }
@@ -93,27 +92,13 @@ internal sealed class RegionIntake(
     }
 
     /// <summary>Activates or refuses the waiting specialists that can be tested now.</summary>
-    public List<Verdict> Install()
-    {
-        List<Verdict> verdicts = [];
-        foreach (var arrival in _waiting.ToArray())
-        {
-            var refusal = Admit(arrival);
-            if (refusal != Refusal.Untested)
-            {
-                _waiting.Remove(arrival);
-                verdicts.Add(new Verdict(setup.Name, arrival.Origin.Helper, arrival.Knowledge.LabelId, arrival.Origin.Content, refusal, 0));
-            }
-        }
-
-        return verdicts;
-    }
+    public List<Verdict> Install() => _waiting.Admit(Admit);
 
     /// <summary>Removes the knowledge that was extracted from a model, and accepts no more of it.</summary>
     public void Revoke(ulong modelHash)
     {
         Revoked.Add(modelHash);
-        _waiting.RemoveAll(arrival => arrival.Origin.ModelHash == modelHash);
+        _waiting.All.RemoveAll(arrival => arrival.Origin.ModelHash == modelHash);
         foreach (var stage in ensemble.Stages.Where(stage => stage.Origin.ModelHash == modelHash).ToArray())
         {
             ensemble.Remove(stage);
@@ -122,10 +107,7 @@ internal sealed class RegionIntake(
 
     /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
-        _waiting
-            .Select(arrival => arrival.Origin)
-            .Concat(ensemble.Stages.Select(stage => stage.Origin))
-            .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        _waiting.Descends(modelHash, helper, ensemble.Stages.Select(stage => stage.Origin));
 
     private Refusal? Admit(Arrival arrival)
     {
@@ -189,24 +171,15 @@ internal sealed class RegionIntake(
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Expiring(
-            _waiting,
-            static arrival => arrival.Origin.Expires,
-            arrival =>
-            {
-                writer.Blob(arrival.Bytes);
-                writer.Text(arrival.Origin.Helper);
-                writer.Hash(arrival.Knowledge.LabelId);
-            }
-        );
+        _waiting.Write(writer);
         writer.Items(ensemble.Stages, stage => Write(writer, stage));
         writer.Items(Revoked, writer.Hash);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        _waiting.Clear();
-        _waiting.AddRange(reader.Expiring(expires => ReadArrival(reader, expires)));
+        _waiting.Read(reader);
+        SnapshotReader.Require(_waiting.All.TrueForAll(static one => one.Knowledge.Value is not null), "a packet lacks its region");
         foreach (var stage in reader.Items(() => ReadStage(reader)))
         {
             ensemble.Add(stage);
@@ -249,28 +222,4 @@ internal sealed class RegionIntake(
         ((IRemembered)network).Read(reader);
         return new RegionStage(region, network, origin) { Gain = reader.Number() };
     }
-
-    private Arrival ReadArrival(SnapshotReader reader, DateTimeOffset? expires)
-    {
-        var bytes = reader.Blob();
-        var helper = reader.Text();
-        var label = reader.Hash();
-        var packet = PacketReader.Read(bytes).Knowledge;
-        var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
-        SnapshotReader.Require(knowledge?.Value is not null, "a packet lacks its region");
-        return ArrivalOf(packet!, knowledge!, bytes, helper, expires); // Require has checked both for null.
-    }
-
-    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper, DateTimeOffset? expires = null)
-    {
-        var origin = new PacketOrigin(
-            helper,
-            PacketWriter.ContentHash(bytes),
-            packet.ModelHash,
-            expires ?? packet.ExpiresAfter(clock.GetUtcNow())
-        );
-        return new(knowledge, packet, origin, bytes);
-    }
-
-    private sealed record Arrival(ClassKnowledge Knowledge, KnowledgePacket Packet, PacketOrigin Origin, byte[] Bytes);
 }
