@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Telemetry;
 

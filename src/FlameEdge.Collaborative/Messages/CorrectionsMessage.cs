@@ -1,4 +1,5 @@
 using System.Buffers;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Telemetry;
 

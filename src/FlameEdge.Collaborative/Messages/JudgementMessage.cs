@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;

@@ -1,9 +1,10 @@
+using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
 // Reads the part of a packet for each class.
-internal ref partial struct PacketReader
+internal sealed partial class PacketReader
 {
     private ClassKnowledge Class(int inputs, out bool hasOffsets)
     {
@@ -84,7 +85,7 @@ internal ref partial struct PacketReader
 
     private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) =>
         layers.Count > 0
-            ? new ValueOutput(Scale(), Signed(layers[^1].Units), Finite(BitConverter.UInt32BitsToSingle(Int())))
+            ? new ValueOutput(Scale(), Signed(layers[^1].Units), Finite(Number()))
             : throw Fault("a region's value needs whole units, but the packet has single weights");
 
     private ClassKnowledge Structured(int inputs)
@@ -99,12 +100,7 @@ internal ref partial struct PacketReader
 
         var scale = Scale();
         var output = Signed(layers[^1].Units);
-        return Knowledge(units, layers) with
-        {
-            OutputScale = scale,
-            Output = output,
-            OutputBias = Finite(BitConverter.UInt32BitsToSingle(Int())),
-        };
+        return Knowledge(units, layers) with { OutputScale = scale, Output = output, OutputBias = Finite(Number()) };
     }
 
     private ClassKnowledge Scattered(int inputs)
@@ -149,7 +145,7 @@ internal ref partial struct PacketReader
     {
         var length = Count(Varint(), 0, int.MaxValue - 8, "values");
         var word = Varint();
-        var places = Places(length, Count(word >> 1, 0, Math.Min(length, _rest.Length), "places"), isMask: (word & 1) == 1);
+        var places = Places(length, Count(word >> 1, 0, Math.Min(length, Left), "places"), isMask: (word & 1) == 1);
         return new SparseValues(length, places, Scale(), Signed(places.Length));
     }
 
@@ -215,7 +211,7 @@ internal ref partial struct PacketReader
         int word = Short();
         return new UnitChoice(
             width,
-            Places(width, Count((uint)word >> 1, 1, Math.Min(width, _rest.Length * 8L), "kept units"), isMask: (word & 1) == 1)
+            Places(width, Count((uint)word >> 1, 1, Math.Min(width, Left * 8L), "kept units"), isMask: (word & 1) == 1)
         );
     }
 
@@ -223,7 +219,7 @@ internal ref partial struct PacketReader
     private int[] Places(int length, int count, bool isMask)
     {
         var mask = isMask ? Take((length + 7) / 8) : [];
-        var places = new int[isMask || count <= _rest.Length ? count : throw Fault($"{count} places do not fit into {_rest.Length} bytes")];
+        var places = new int[isMask || count <= Left ? count : throw Fault($"{count} places do not fit into {Left} bytes")];
         var last = -1;
         for (var i = 0; i < places.Length; i++)
         {
@@ -244,7 +240,7 @@ internal ref partial struct PacketReader
         return count;
     }
 
-    private readonly int NextBit(ReadOnlySpan<byte> mask, int last, int length)
+    private int NextBit(ReadOnlySpan<byte> mask, int last, int length)
     {
         for (var place = last + 1; place < length; place++)
         {
@@ -259,9 +255,9 @@ internal ref partial struct PacketReader
 
     private QuantizedLayer Layer(int inputs, int units)
     {
-        if ((long)units * (inputs + 3L) > _rest.Length)
+        if ((long)units * (inputs + 3L) > Left)
         {
-            throw Fault($"a layer of {units} units with {inputs} inputs does not fit into the {_rest.Length} bytes that are left");
+            throw Fault($"a layer of {units} units with {inputs} inputs does not fit into the {Left} bytes that are left");
         }
 
         var scales = new Half[units];
@@ -271,7 +267,7 @@ internal ref partial struct PacketReader
         {
             scales[unit] = Scale();
             biases[unit] = (sbyte)Byte();
-            Signed(inputs).CopyTo(weights, unit * inputs);
+            MemoryMarshal.Cast<byte, sbyte>(Take(inputs)).CopyTo(weights.AsSpan(unit * inputs));
         }
 
         return new QuantizedLayer(inputs, scales, biases, weights);
@@ -279,7 +275,7 @@ internal ref partial struct PacketReader
 
     private AlignedDelta Aligned()
     {
-        var indices = new int[Count(Varint(), 0, _rest.Length, "deltas")];
+        var indices = new int[Count(Varint(), 0, Left, "deltas")];
         var last = -1;
         for (var i = 0; i < indices.Length; i++)
         {
@@ -290,6 +286,6 @@ internal ref partial struct PacketReader
         var deltas = Signed(indices.Length);
         int width = Short();
         var rowScale = Scale();
-        return new AlignedDelta(indices, scale, deltas, rowScale, Signed(width), Finite(BitConverter.UInt32BitsToSingle(Int())));
+        return new AlignedDelta(indices, scale, deltas, rowScale, Signed(width), Finite(Number()));
     }
 }

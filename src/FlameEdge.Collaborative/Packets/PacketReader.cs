@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Packets;
@@ -8,7 +9,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// Reads and validates the bytes of <see cref="PacketWriter"/>. Every count is checked against the remaining bytes before memory is
 /// allocated.
 /// </summary>
-internal ref partial struct PacketReader
+internal sealed partial class PacketReader : WireReader
 {
     /// <summary>Rows and columns of the largest image that convolutions of a packet may take.</summary>
     internal const int MaxImageEdge = 64;
@@ -18,9 +19,9 @@ internal ref partial struct PacketReader
     // Limits the cost of a packet to about one millisecond per row.
     private const long MaxWork = 4 << 20;
     private const int MaxScattered = 1 << 20;
-    private ReadOnlySpan<byte> _rest;
 
-    private PacketReader(ReadOnlySpan<byte> rest) => _rest = rest;
+    private PacketReader(ReadOnlySpan<byte> body)
+        : base(body.ToArray(), Refused) { }
 
     /// <summary>
     /// Reads a packet of specialists, a whole model or a refresh. It skips any signature; <see cref="PacketSignature.Detach"/> returns
@@ -31,12 +32,12 @@ internal ref partial struct PacketReader
     {
         if (bytes.Length < 8 || bytes[0] != PacketWriter.Magic)
         {
-            throw Fault("these bytes are not a knowledge packet");
+            throw Refused("these bytes are not a knowledge packet");
         }
 
         if (bytes[1] != PacketWriter.Version || bytes[3] > PacketSignature.Signed)
         {
-            throw Fault(
+            throw Refused(
                 $"version {bytes[1]} with flags {bytes[3]} is not known here, only version {PacketWriter.Version}, signed or not; update this program"
             );
         }
@@ -44,7 +45,7 @@ internal ref partial struct PacketReader
         var body = bytes[..^4];
         if (Crc32.HashToUInt32(body) != BinaryPrimitives.ReadUInt32LittleEndian(bytes[^4..]))
         {
-            throw Fault("the checksum differs: the packet was cut or altered on its way; ask for it again");
+            throw Refused("the checksum differs: the packet was cut or altered on its way; ask for it again");
         }
 
         var reader = new PacketReader(body[4..PacketSignature.EndOf(body)]);
@@ -54,9 +55,9 @@ internal ref partial struct PacketReader
             PacketWriter.PatchKind => (reader.Knowledge(hasPatch: true), null, null),
             PacketWriter.ModelKind => (null, reader.Model(), null),
             PacketWriter.RefreshKind => (null, null, reader.Refresh()),
-            var kind => throw Fault($"kind {kind} is not known here"),
+            var kind => throw Refused($"kind {kind} is not known here"),
         };
-        return reader._rest.IsEmpty ? packet : throw Fault($"{reader._rest.Length} bytes follow the packet's end");
+        return reader.Left == 0 ? packet : throw Refused($"{reader.Left} bytes follow the packet's end");
     }
 
     /// <summary>The input contract that a packet of specialists claims, unchecked; null for other bytes.</summary>
@@ -69,7 +70,7 @@ internal ref partial struct PacketReader
             : null;
     }
 
-    private static PayloadException Fault(string message) => new($"knowledge packet refused: {message}");
+    private static PayloadException Refused(string message) => new($"knowledge packet refused: {message}");
 
     private KnowledgePacket Knowledge(bool hasPatch)
     {
@@ -117,23 +118,23 @@ internal ref partial struct PacketReader
     {
         // A tensor without changes has its length, its count and its scale.
         const int LeastTensorBytes = 4;
-        var divisor = BitConverter.UInt32BitsToSingle(Int());
+        var divisor = Number();
         var centres = Sparse();
         if (centres.Length != width)
         {
             throw Fault($"a patch has {centres.Length} centres for {width} outputs");
         }
 
-        var changes = new SparseValues[Count(Varint(), 1, _rest.Length / LeastTensorBytes, "tensors")];
+        var changes = new SparseValues[Count(Varint(), 1, Left / LeastTensorBytes, "tensors")];
         for (var i = 0; i < changes.Length; i++)
         {
             changes[i] = Sparse();
         }
 
-        var statistics = new float[Count(Varint(), 0, _rest.Length / sizeof(float), "statistics")];
+        var statistics = new float[Count(Varint(), 0, Left / sizeof(float), "statistics")];
         for (var i = 0; i < statistics.Length; i++)
         {
-            statistics[i] = BitConverter.UInt32BitsToSingle(Int());
+            statistics[i] = Number();
         }
 
         return float.IsFinite(divisor) && divisor > 0 && Array.TrueForAll(statistics, float.IsFinite)

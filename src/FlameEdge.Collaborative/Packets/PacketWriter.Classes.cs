@@ -1,14 +1,13 @@
-using System.Buffers;
+using FlameEdge.Collaborative.Wire;
 
 namespace FlameEdge.Collaborative.Packets;
 
 // Writes the part of a packet for each class.
 internal static partial class PacketWriter
 {
-    private static void Class(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)
+    private static void Class(WireWriter writer, ClassKnowledge knowledge)
     {
-        Byte(
-            writer,
+        writer.Byte(
             (byte)(
                 (knowledge.Origin != 0 ? HasOrigin : 0)
                 | (knowledge.Aligned is not null ? HasAligned : 0)
@@ -19,10 +18,10 @@ internal static partial class PacketWriter
                 | (knowledge.Offsets.Count > 0 ? HasOffsets : 0)
             )
         );
-        Number(writer, knowledge.LabelId);
+        writer.Long(knowledge.LabelId);
         if (knowledge.Origin != 0)
         {
-            Number(writer, knowledge.Origin);
+            writer.Long(knowledge.Origin);
         }
 
         Claims(writer, knowledge.Claims);
@@ -42,9 +41,9 @@ internal static partial class PacketWriter
 
         if (knowledge.Value is { } value)
         {
-            Number(writer, BitConverter.HalfToUInt16Bits(value.Scale));
-            Signed(writer, value.Weights);
-            Number(writer, BitConverter.SingleToUInt32Bits(value.Bias));
+            writer.Scale(value.Scale);
+            writer.Values<sbyte>(value.Weights);
+            writer.Number(value.Bias);
         }
 
         if (knowledge.Aligned is { } aligned)
@@ -52,95 +51,95 @@ internal static partial class PacketWriter
             Aligned(writer, aligned);
         }
 
-        Signed(writer, knowledge.Range ?? []);
+        writer.Values<sbyte>(knowledge.Range ?? []);
     }
 
-    private static void Structured(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)
+    private static void Structured(WireWriter writer, ClassKnowledge knowledge)
     {
-        Byte(writer, (byte)knowledge.Layers.Count);
+        writer.Byte((byte)knowledge.Layers.Count);
         foreach (var (layer, units) in knowledge.Layers.Zip(knowledge.Units))
         {
             Units(writer, units);
             Layer(writer, layer);
         }
 
-        Number(writer, BitConverter.HalfToUInt16Bits(knowledge.OutputScale));
-        Signed(writer, knowledge.Output);
-        Number(writer, BitConverter.SingleToUInt32Bits(knowledge.OutputBias));
+        writer.Scale(knowledge.OutputScale);
+        writer.Values<sbyte>(knowledge.Output);
+        writer.Number(knowledge.OutputBias);
     }
 
-    private static void Scattered(ArrayBufferWriter<byte> writer, IReadOnlyList<ScatteredLayer> layers)
+    private static void Scattered(WireWriter writer, IReadOnlyList<ScatteredLayer> layers)
     {
-        Byte(writer, (byte)layers.Count);
+        writer.Byte((byte)layers.Count);
         foreach (var layer in layers)
         {
-            Number(writer, (ushort)layer.Units);
+            writer.Short((ushort)layer.Units);
             Sparse(writer, layer.Values);
         }
     }
 
-    private static void Sparse(ArrayBufferWriter<byte> writer, SparseValues values)
+    private static void Sparse(WireWriter writer, SparseValues values)
     {
         var (places, isMask) = Places(values.Length, values.Places);
-        Varint(writer, (uint)values.Length);
-        Varint(writer, ((uint)values.Places.Count << 1) | (isMask ? 1u : 0));
-        writer.Write<byte>(places);
-        Number(writer, BitConverter.HalfToUInt16Bits(values.Scale));
-        Signed(writer, values.Steps);
+        writer.Varint((uint)values.Length);
+        writer.Varint(((uint)values.Places.Count << 1) | (isMask ? 1u : 0));
+        writer.Values<byte>(places);
+        writer.Scale(values.Scale);
+        writer.Values<sbyte>(values.Steps);
     }
 
-    private static void Claims(ArrayBufferWriter<byte> writer, KnowledgeClaims claims)
+    private static void Claims(WireWriter writer, KnowledgeClaims claims)
     {
-        Byte(writer, (byte)Math.Round(255 * Math.Clamp(claims.Auc, 0, 1)));
-        Byte(writer, (byte)Math.Round(255 * Math.Clamp(claims.BalancedAccuracy, 0, 1)));
-        Number(writer, (ushort)Math.Min(claims.Positives, ushort.MaxValue));
-        Number(writer, (ushort)Math.Min(claims.Negatives, ushort.MaxValue));
+        writer.Byte((byte)Math.Round(255 * Math.Clamp(claims.Auc, 0, 1)));
+        writer.Byte((byte)Math.Round(255 * Math.Clamp(claims.BalancedAccuracy, 0, 1)));
+        writer.Short((ushort)Math.Min(claims.Positives, ushort.MaxValue));
+        writer.Short((ushort)Math.Min(claims.Negatives, ushort.MaxValue));
         var bits = new byte[claims.Rest.Count == 0 ? 0 : (claims.Rest[^1] / 8) + 1];
         foreach (var label in claims.Rest)
         {
             bits[label / 8] |= (byte)(1 << (label % 8));
         }
 
-        Byte(writer, (byte)bits.Length);
-        writer.Write<byte>(bits);
+        writer.Byte((byte)bits.Length);
+        writer.Values<byte>(bits);
     }
 
-    private static void Channels(ArrayBufferWriter<byte> writer, IReadOnlyList<QuantizedConvolution> channels)
+    private static void Channels(WireWriter writer, IReadOnlyList<QuantizedConvolution> channels)
     {
         var image = channels[0].Shape;
-        Number(writer, (ushort)image.Channels);
-        writer.Write<byte>([(byte)image.Height, (byte)image.Width, (byte)channels.Count]);
+        writer.Short((ushort)image.Channels);
+        writer.Values<byte>([(byte)image.Height, (byte)image.Width, (byte)channels.Count]);
         foreach (var (units, shape, layer) in channels)
         {
-            writer.Write<byte>([(byte)shape.Window, (byte)shape.Padding, (byte)(shape.IsPooled ? 1 : 0)]);
+            writer.Values<byte>([(byte)shape.Window, (byte)shape.Padding, (byte)(shape.IsPooled ? 1 : 0)]);
             Units(writer, units);
             Layer(writer, layer);
         }
     }
 
-    private static void Units(ArrayBufferWriter<byte> writer, UnitChoice units)
+    private static void Units(WireWriter writer, UnitChoice units)
     {
         var (places, isMask) = Places(units.Width, units.Kept);
-        Number(writer, (ushort)units.Width);
-        Number(writer, (ushort)((units.Kept.Count << 1) | (isMask ? 1 : 0)));
-        writer.Write<byte>(places);
+        writer.Short((ushort)units.Width);
+        writer.Short((ushort)((units.Kept.Count << 1) | (isMask ? 1 : 0)));
+        writer.Values<byte>(places);
     }
 
     // A bitmask, or the gaps between places as varints: whichever is smaller.
     private static (byte[] Bytes, bool IsMask) Places(int length, IReadOnlyList<int> places)
     {
-        var gaps = new ArrayBufferWriter<byte>();
+        var gaps = new WireWriter();
         var last = -1;
         foreach (var place in places)
         {
-            Varint(gaps, (uint)(place - last - 1));
+            gaps.Varint((uint)(place - last - 1));
             last = place;
         }
 
         var size = (length + 7) / 8;
-        if (size > gaps.WrittenCount)
+        if (size > gaps.Written.Length)
         {
-            return (gaps.WrittenSpan.ToArray(), false);
+            return (gaps.Bytes, false);
         }
 
         var mask = new byte[size];
@@ -152,31 +151,31 @@ internal static partial class PacketWriter
         return (mask, true);
     }
 
-    private static void Layer(ArrayBufferWriter<byte> writer, QuantizedLayer layer)
+    private static void Layer(WireWriter writer, QuantizedLayer layer)
     {
         for (var unit = 0; unit < layer.Units; unit++)
         {
-            Number(writer, BitConverter.HalfToUInt16Bits(layer.Scales[unit]));
-            Byte(writer, (byte)layer.Biases[unit]);
-            Signed(writer, layer.Weights.AsSpan(unit * layer.Inputs, layer.Inputs));
+            writer.Scale(layer.Scales[unit]);
+            writer.Byte((byte)layer.Biases[unit]);
+            writer.Values<sbyte>(layer.Weights.AsSpan(unit * layer.Inputs, layer.Inputs));
         }
     }
 
-    private static void Aligned(ArrayBufferWriter<byte> writer, AlignedDelta aligned)
+    private static void Aligned(WireWriter writer, AlignedDelta aligned)
     {
-        Varint(writer, (uint)aligned.Indices.Count);
+        writer.Varint((uint)aligned.Indices.Count);
         var last = -1;
         foreach (var index in aligned.Indices)
         {
-            Varint(writer, (uint)(index - last - 1));
+            writer.Varint((uint)(index - last - 1));
             last = index;
         }
 
-        Number(writer, BitConverter.HalfToUInt16Bits(aligned.Scale));
-        Signed(writer, aligned.Deltas);
-        Number(writer, (ushort)aligned.Row.Length);
-        Number(writer, BitConverter.HalfToUInt16Bits(aligned.RowScale));
-        Signed(writer, aligned.Row);
-        Number(writer, BitConverter.SingleToUInt32Bits(aligned.RowBias));
+        writer.Scale(aligned.Scale);
+        writer.Values<sbyte>(aligned.Deltas);
+        writer.Short((ushort)aligned.Row.Length);
+        writer.Scale(aligned.RowScale);
+        writer.Values<sbyte>(aligned.Row);
+        writer.Number(aligned.RowBias);
     }
 }

@@ -1,7 +1,6 @@
-using System.Buffers;
-using System.Buffers.Binary;
 using System.IO.Hashing;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Wire;
 
 namespace FlameEdge.Collaborative.Packets;
 
@@ -25,22 +24,21 @@ internal static partial class PacketWriter
     /// <summary>The bytes of a packet of specialists.</summary>
     public static byte[] Write(KnowledgePacket packet)
     {
-        var writer = new ArrayBufferWriter<byte>();
-        Head(writer, packet.Patch is null ? SpecialistKind : PatchKind);
-        Number(writer, packet.ModelHash);
-        Number(writer, packet.Lineage);
-        Number(writer, packet.Cut);
-        Number(writer, packet.InputContract);
-        Number(writer, (uint)packet.Inputs);
-        Byte(writer, (byte)packet.AveragingFactor);
-        Number(writer, (ulong)packet.CreatedMilliseconds);
-        Number(writer, (uint)packet.LifetimeSeconds);
+        var writer = Head(packet.Patch is null ? SpecialistKind : PatchKind);
+        writer.Long(packet.ModelHash);
+        writer.Int(packet.Lineage);
+        writer.Short(packet.Cut);
+        writer.Long(packet.InputContract);
+        writer.Int((uint)packet.Inputs);
+        writer.Byte((byte)packet.AveragingFactor);
+        writer.Long((ulong)packet.CreatedMilliseconds);
+        writer.Int((uint)packet.LifetimeSeconds);
         if (packet.Patch is { } patch)
         {
             Patch(writer, patch);
         }
 
-        Byte(writer, (byte)packet.Classes.Count);
+        writer.Byte((byte)packet.Classes.Count);
         foreach (var knowledge in packet.Classes)
         {
             Class(writer, knowledge);
@@ -53,21 +51,20 @@ internal static partial class PacketWriter
     /// <summary>The bytes of a whole model in int8.</summary>
     public static byte[] Write(ModelPacket packet)
     {
-        var writer = new ArrayBufferWriter<byte>();
-        Head(writer, ModelKind);
-        Number(writer, packet.ModelHash);
-        Number(writer, packet.InputContract);
-        Byte(writer, (byte)packet.LabelIds.Count);
+        var writer = Head(ModelKind);
+        writer.Long(packet.ModelHash);
+        writer.Long(packet.InputContract);
+        writer.Byte((byte)packet.LabelIds.Count);
         foreach (var label in packet.LabelIds)
         {
-            Number(writer, label);
+            writer.Long(label);
         }
 
-        Byte(writer, (byte)packet.Layers.Count);
-        Number(writer, (uint)packet.Layers[0].Inputs);
+        writer.Byte((byte)packet.Layers.Count);
+        writer.Int((uint)packet.Layers[0].Inputs);
         foreach (var layer in packet.Layers)
         {
-            Number(writer, (ushort)layer.Units);
+            writer.Short((ushort)layer.Units);
             Layer(writer, layer);
         }
 
@@ -77,17 +74,16 @@ internal static partial class PacketWriter
     /// <summary>The bytes of a refresh.</summary>
     public static byte[] Write(RefreshPacket packet)
     {
-        var writer = new ArrayBufferWriter<byte>();
-        Head(writer, RefreshKind);
-        Number(writer, packet.ModelHash);
-        Number(writer, packet.InputContract);
-        Number(writer, (ulong)packet.CreatedMilliseconds);
-        Number(writer, (uint)packet.LifetimeSeconds);
-        Byte(writer, (byte)packet.Classes.Count);
+        var writer = Head(RefreshKind);
+        writer.Long(packet.ModelHash);
+        writer.Long(packet.InputContract);
+        writer.Long((ulong)packet.CreatedMilliseconds);
+        writer.Int((uint)packet.LifetimeSeconds);
+        writer.Byte((byte)packet.Classes.Count);
         foreach (var refresh in packet.Classes)
         {
-            Number(writer, refresh.LabelId);
-            Number(writer, refresh.Base);
+            writer.Long(refresh.LabelId);
+            writer.Long(refresh.Base);
             Claims(writer, refresh.Claims);
             Sparse(writer, refresh.Change);
         }
@@ -98,7 +94,7 @@ internal static partial class PacketWriter
     /// <summary>Returns the hash of a packet's bytes, which identifies it in caches and in records of origin.</summary>
     public static ulong ContentHash(ReadOnlySpan<byte> packet) => XxHash3.HashToUInt64(packet);
 
-    private static void Offsets(ArrayBufferWriter<byte> writer, ClassKnowledge[] classes)
+    private static void Offsets(WireWriter writer, ClassKnowledge[] classes)
     {
         if (classes is not [var first, ..])
         {
@@ -106,8 +102,8 @@ internal static partial class PacketWriter
         }
 
         ulong[] labels = [.. first.Offsets.Select(static offset => offset.LabelId)];
-        Byte(writer, (byte)labels.Length);
-        Array.ForEach(labels, label => Number(writer, label));
+        writer.Byte((byte)labels.Length);
+        Array.ForEach(labels, label => writer.Long(label));
         foreach (var knowledge in classes)
         {
             foreach (var offset in knowledge.Offsets)
@@ -115,34 +111,36 @@ internal static partial class PacketWriter
                 Offset(writer, offset);
             }
 
-            Byte(writer, (byte)knowledge.InputOffsets.Count);
+            writer.Byte((byte)knowledge.InputOffsets.Count);
             foreach (var offset in knowledge.InputOffsets)
             {
-                Byte(writer, (byte)Array.IndexOf(labels, offset.LabelId));
+                writer.Byte((byte)Array.IndexOf(labels, offset.LabelId));
                 Offset(writer, offset);
             }
         }
     }
 
-    private static void Offset(ArrayBufferWriter<byte> writer, MeanOffset offset)
+    private static void Offset(WireWriter writer, MeanOffset offset)
     {
-        Number(writer, BitConverter.HalfToUInt16Bits(offset.Scale));
-        Signed(writer, offset.Steps);
+        writer.Scale(offset.Scale);
+        writer.Values<sbyte>(offset.Steps);
     }
 
-    private static void Patch(ArrayBufferWriter<byte> writer, Patch patch)
+    private static void Patch(WireWriter writer, Patch patch)
     {
-        Number(writer, BitConverter.SingleToUInt32Bits(patch.Divisor));
+        writer.Number(patch.Divisor);
         Sparse(writer, patch.Centres);
-        Varint(writer, (uint)patch.Changes.Count);
+        writer.Varint((uint)patch.Changes.Count);
         foreach (var change in patch.Changes)
         {
             Sparse(writer, change);
         }
 
-        Varint(writer, (uint)patch.Statistics.Length);
-        Array.ForEach(patch.Statistics, value => Number(writer, BitConverter.SingleToUInt32Bits(value)));
+        writer.Varint((uint)patch.Statistics.Length);
+        Array.ForEach(patch.Statistics, value => writer.Number(value));
     }
 
-    private static void Head(ArrayBufferWriter<byte> writer, byte kind) => writer.Write<byte>([Magic, Version, kind, 0]);
+    private static WireWriter Head(byte kind) => new WireWriter().Values<byte>([Magic, Version, kind, 0]);
+
+    private static byte[] Sealed(WireWriter writer) => writer.Int(Crc32.HashToUInt32(writer.Written.Span)).Bytes;
 }

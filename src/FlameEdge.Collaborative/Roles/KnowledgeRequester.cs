@@ -4,6 +4,7 @@ using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;

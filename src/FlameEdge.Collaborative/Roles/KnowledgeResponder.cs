@@ -1,9 +1,9 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Live;
-using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Stored;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;

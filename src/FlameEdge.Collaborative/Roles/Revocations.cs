@@ -1,5 +1,5 @@
 using FlameEdge.Channels;
-using FlameEdge.Collaborative.Messages;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 

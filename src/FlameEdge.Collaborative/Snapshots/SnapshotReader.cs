@@ -1,6 +1,6 @@
-using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Text;
+using FlameEdge.Collaborative.Wire;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 
@@ -9,29 +9,29 @@ namespace FlameEdge.Collaborative.Snapshots;
 /// <summary>Reads what <see cref="SnapshotWriter"/> wrote; lengths are checked before anything is allocated.</summary>
 internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
 {
-    private ReadOnlyMemory<byte> _rest = bytes;
+    private readonly WireReader _wire = new(bytes, Misfit);
 
-    public bool IsAtEnd => _rest.IsEmpty;
+    public bool IsAtEnd => _wire.Left == 0;
 
-    public bool Flag() => Take(1)[0] != 0;
+    public bool Flag() => _wire.Byte() != 0;
 
-    public int Whole() => BinaryPrimitives.ReadInt32LittleEndian(Take(4));
+    public int Whole() => (int)_wire.Int();
 
-    public long Long() => BinaryPrimitives.ReadInt64LittleEndian(Take(8));
+    public long Long() => (long)_wire.Long();
 
-    public ulong Hash() => (ulong)Long();
+    public ulong Hash() => _wire.Long();
 
     public double Number() => BitConverter.Int64BitsToDouble(Long());
 
-    public float[] Floats() => MemoryMarshal.Cast<byte, float>(Take(4L * Count())).ToArray();
+    public float[] Floats() => MemoryMarshal.Cast<byte, float>(_wire.Take(4L * Count())).ToArray();
 
-    public int[] Wholes() => MemoryMarshal.Cast<byte, int>(Take(4L * Count())).ToArray();
+    public int[] Wholes() => MemoryMarshal.Cast<byte, int>(_wire.Take(4L * Count())).ToArray();
 
-    public byte[] Blob() => Take(Count()).ToArray();
+    public byte[] Blob() => _wire.Take(Count()).ToArray();
 
     public void Random(PortableRandom random) => random.State = (Hash(), Hash(), Hash(), Hash());
 
-    public string Text() => Encoding.UTF8.GetString(Take(Count()));
+    public string Text() => Encoding.UTF8.GetString(_wire.Take(Count()));
 
     /// <summary>Reads a count, and then that many items.</summary>
     public IEnumerable<T> Items<T>(Func<T> read)
@@ -64,7 +64,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
     public void Numbers(Span<double> into)
     {
         Require(Count() == into.Length, "an array has another length");
-        Take(8L * into.Length).CopyTo(MemoryMarshal.AsBytes(into));
+        _wire.Take(8L * into.Length).CopyTo(MemoryMarshal.AsBytes(into));
     }
 
     /// <exception cref="StateException">The condition is false.</exception>
@@ -72,24 +72,12 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
     {
         if (!holds)
         {
-            throw new StateException(
-                $"the stored state of a site does not fit this job: {what}. Start it in another folder, or with the job that stored it"
-            );
+            throw Misfit(what);
         }
     }
 
-    private int Count()
-    {
-        var count = Whole();
-        Require(count >= 0 && count <= _rest.Length, "a count exceeds the stored bytes");
-        return count;
-    }
+    private static StateException Misfit(string what) =>
+        new($"the stored state of a site does not fit this job: {what}. Start it in another folder, or with the job that stored it");
 
-    private ReadOnlySpan<byte> Take(long length)
-    {
-        Require(length <= _rest.Length, "it ends too early");
-        var taken = _rest.Span[..(int)length];
-        _rest = _rest[(int)length..];
-        return taken;
-    }
+    private int Count() => Whole() is >= 0 and var count && count <= _wire.Left ? count : throw Misfit("a count exceeds the stored bytes");
 }

@@ -22,7 +22,7 @@ public partial class FolderOrderTests
         ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
-            "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance, Ending | Drift | . | "
+            "Wire | Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance, Ending | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages, Results | Roles, Bench",
     };
 

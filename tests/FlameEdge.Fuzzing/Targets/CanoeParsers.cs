@@ -95,7 +95,7 @@ internal static class CanoeParsers
     }
 
     private static Parser Of(string name, string type, byte[] seed, Action<byte[]> read) =>
-        new(name, $"Collaborative.Messages.{type}Message Collaborative.Messages.WireReader", () => [seed], read, typeof(PayloadException));
+        new(name, $"Collaborative.Messages.{type}Message Collaborative.Wire.WireReader", () => [seed], read, typeof(PayloadException));
 
     private static IEnumerable<byte[]> Unsealed(IEnumerable<byte[]> packets) =>
         packets.Select(static packet => PacketSignature.Content(packet).ToArray());

@@ -3,14 +3,23 @@ using System.Text;
 using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Collaborative.Messages;
+namespace FlameEdge.Collaborative.Wire;
 
-/// <summary>
-/// Reads the small little-endian message heads of a Canoe job. Invalid input is rejected before any memory is allocated for it.
-/// </summary>
-internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
+/// <summary>Reads the little-endian bytes of Canoe's messages, packets and snapshots. It checks each length before it reads.</summary>
+/// <param name="fault">Makes the exception for invalid input from its reason.</param>
+internal class WireReader(ReadOnlyMemory<byte> bytes, Func<string, FlameEdgeException> fault)
 {
-    private ReadOnlySpan<byte> _rest = bytes;
+    // A role's name, an underscore and an index.
+    private const int WorkerNameBytes = 48;
+
+    private int _at;
+
+    /// <summary>Reads the small head of a message. Invalid input gives a <see cref="PayloadException"/>.</summary>
+    public WireReader(ReadOnlySpan<byte> head, string what)
+        : this(head.ToArray(), why => new PayloadException($"invalid {what}: {why}")) { }
+
+    /// <summary>The number of unread bytes.</summary>
+    public int Left => bytes.Length - _at;
 
     public byte Byte() => Take(1)[0];
 
@@ -20,10 +29,12 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
 
     public ulong Long() => BinaryPrimitives.ReadUInt64LittleEndian(Take(8));
 
+    public float Number() => BinaryPrimitives.ReadSingleLittleEndian(Take(4));
+
     /// <summary>A number in [least, most].</summary>
     public float Number(float least, float most)
     {
-        var value = BinaryPrimitives.ReadSingleLittleEndian(Take(4));
+        var value = Number();
         return value >= least && value <= most ? value : throw Fault($"a number is not from {least} to {most}");
     }
 
@@ -33,7 +44,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
     public int Count(int most, int size)
     {
         int count = Byte();
-        return count <= most && count * size <= _rest.Length ? count : throw Fault($"a count of {count} items is too large");
+        return count <= most && count * size <= Left ? count : throw Fault($"a count of {count} items is too large");
     }
 
     /// <summary>The name of a worker.</summary>
@@ -61,28 +72,25 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
     }
 
     /// <summary>Throws if any bytes are left.</summary>
-    public readonly void End()
+    public void End()
     {
-        if (_rest.Length > 0)
+        if (Left > 0)
         {
-            throw Fault($"{_rest.Length} bytes are left over");
+            throw Fault($"{Left} bytes are left over");
         }
     }
 
-    public readonly PayloadException Fault(string why) => new($"invalid {what}: {why}");
+    public FlameEdgeException Fault(string why) => fault(why);
 
-    // A role's name, an underscore and an index.
-    private const int WorkerNameBytes = 48;
-
-    private ReadOnlySpan<byte> Take(int length)
+    public ReadOnlySpan<byte> Take(long length)
     {
-        if (length > _rest.Length)
+        if (length > Left)
         {
-            throw Fault($"{length} bytes are needed where {_rest.Length} are left");
+            throw Fault($"{length} bytes are needed where {Left} are left");
         }
 
-        var taken = _rest[..length];
-        _rest = _rest[length..];
+        var taken = bytes.Span.Slice(_at, (int)length);
+        _at += taken.Length;
         return taken;
     }
 }
