@@ -16,9 +16,6 @@ namespace FlameEdge.Federated;
 /// <exception cref="PayloadException">The content is not a snapshot.</exception>
 internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
 {
-    /// <summary>An agent lists this under <c>supports</c> if its aggregators can start from such a model.</summary>
-    public const string Support = "start";
-
     private ReadOnlyMemory<byte> _snapshot = snapshot;
 
     /// <inheritdoc/>

@@ -39,13 +39,12 @@ public class ComputedSizeTests
 
     [Theory]
     [MemberData(nameof(Pairs))]
-    public void Computed_sizes_learn_like_stored_ones_and_need_a_newer_agent(string name)
+    public void Computed_sizes_learn_like_stored_ones(string name)
     {
         var computed = Network(s_pairs[name].Computed);
         var plain = Network(s_pairs[name].Plain);
 
         Assert.Equal(Learning.Of(plain).Values, Learning.Of(computed).Values, Testing.Models.TestModels.Close(1e-6));
-        Assert.Equal((true, false), (NewerNeeds.AreIn(computed.ToByteArray()), NewerNeeds.AreIn(plain.ToByteArray())));
     }
 
     [Fact]

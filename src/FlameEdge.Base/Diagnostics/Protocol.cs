@@ -8,4 +8,7 @@ internal static class Protocol
     /// Programs up to 0.5.0 send no number, which counts as 0.
     /// </summary>
     public const int Number = 1;
+
+    /// <summary>Which of two programs with different numbers needs the upgrade: the other one with its number, or this one.</summary>
+    public static string OlderOf(string other, int number, string self) => number < Number ? other : self;
 }

@@ -239,9 +239,6 @@ public sealed record SourceSpec
     /// <summary>True if the changes since yesterday and in the last week are features.</summary>
     internal bool HasHistory { get; init; }
 
-    /// <summary>True if the job has the key <c>learn</c> or <c>history</c>, with any value. Releases up to 0.4.0 cannot read it.</summary>
-    internal bool NamesChange { get; init; }
-
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
 

@@ -23,9 +23,6 @@ public sealed class KindCatalog : IKindOwner
 
     private KindCatalog(Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds) => _kinds = kinds;
 
-    /// <summary>The capability that an agent lists if it can read jobs with kinds of other programs.</summary>
-    internal const string Support = "kinds";
-
     /// <inheritdoc/>
     KindCatalog IKindOwner.Kinds => this;
 

@@ -3,9 +3,6 @@ namespace FlameEdge.Topology;
 /// <summary>The values of <see cref="ModelSpec.LastLayer"/>.</summary>
 internal static class LastLayers
 {
-    /// <summary>An agent lists this under <c>supports</c> if it reads the key.</summary>
-    public const string Support = "last-layers";
-
     public const string Solved = "solved";
     public const string Scaled = "scaled";
 

@@ -5,9 +5,6 @@ namespace FlameEdge.Topology;
 /// <summary>The rules for losses that a program adds to its torch engine: their names, who needs them, and what cannot use them.</summary>
 internal static class OwnLosses
 {
-    /// <summary>The capability that an agent lists if it can read a job with an own loss.</summary>
-    public const string Support = "own-loss";
-
     // Own losses often contain a built-in name, as weighted-cross-entropy does. So only a very near name counts as a typing error.
     private const int TypingEdits = 2;
 
@@ -17,9 +14,6 @@ internal static class OwnLosses
 
     /// <summary>The remedy for a loss that a program lacks.</summary>
     public static string HowToRegister(string name) => $"register it in your program with TorchEngine.AddLoss(\"{name}\", …)";
-
-    /// <summary>True if a role of the job names an own loss.</summary>
-    public static bool Has(JobSpec job) => job.Graph.Roles.Any(role => job.TrainingOf(role.Name).OwnLoss is not null);
 
     /// <summary>The own loss that a role's program must have; null for none. Roles that only pass models on need none.</summary>
     public static string? Of(JobSpec job, RoleSpec role) =>

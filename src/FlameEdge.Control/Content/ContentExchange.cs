@@ -305,9 +305,6 @@ internal sealed class ContentExchange : IAsyncDisposable
             case Difference or Absent:
             case Content when FileBlobStore.HashOf(arrived.Message.Body) == hash:
                 return Deliver(arrived, hash);
-            // Releases up to 3bb77835 send empty content for a hash that they do not know.
-            case Content when arrived.Message.Body.IsEmpty:
-                return Deliver(arrived with { Message = arrived.Message with { Kind = Absent } }, hash);
             default:
                 return false;
         }

@@ -14,7 +14,7 @@ public sealed record AgentBirth
     /// <summary>Random name of this run.</summary>
     public string? Session { get; init; }
 
-    /// <summary>The <c>session</c> that this run has in its <c>alive</c> message. Missing before 0.4.0.</summary>
+    /// <summary>The <c>session</c> that this run has in its <c>alive</c> message.</summary>
     public string? AliveSession { get; init; }
 
     /// <summary>Program and version, such as <c>flame-edge-agent 0.1.0 (linux-x64, native)</c>.</summary>
@@ -23,7 +23,7 @@ public sealed record AgentBirth
     /// <summary>Programs with different protocol numbers do not train together. A missing number counts as 0.</summary>
     public int Protocol { get; init; }
 
-    /// <summary>The first eight digits of FlameEdge's commit. Missing before 0.3.0, and in a build without Git.</summary>
+    /// <summary>The first eight digits of FlameEdge's commit. Missing in a build without Git.</summary>
     public string? Commit { get; init; }
 
     /// <summary>Name of its firmware profile.</summary>
@@ -55,7 +55,7 @@ public sealed record AgentBirth
     /// <summary>Selectors, rules, optimizers and formats that its program adds, such as <c>robust/my-rule</c>.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 
-    /// <summary>Abilities that older agents lack, such as <c>job-slices</c>, <c>own-networks</c> and <c>samples</c>.</summary>
+    /// <summary>Abilities that depend on the agent's program: <c>job-slices</c>.</summary>
     public IReadOnlyList<string> Supports
     {
         get;

@@ -11,6 +11,9 @@ internal sealed record AgentTask
     /// <summary>Name of the controller.</summary>
     public required string Controller { get; init; }
 
+    /// <summary>The controller's protocol number. An agent with another one starts no worker and takes no model. Missing counts as 0.</summary>
+    public int Protocol { get; init; }
+
     /// <summary>Number of this task for the agent.</summary>
     public required long Revision { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed record AgentTask
 
     /// <summary>
     /// For each model in <see cref="Models"/> that is on trial, SHA-256 of the job's current version. A monitor without a model takes that
-    /// one first. Missing from controllers up to 0.4.0.
+    /// one first.
     /// </summary>
     public IReadOnlyDictionary<string, string>? CurrentModels { get; init; }
 
@@ -38,19 +41,13 @@ internal sealed record AgentTask
     /// </summary>
     public IReadOnlyList<string>? Remove { get; init; }
 
-    /// <summary>
-    /// Versions of the last models that were taken back, for the jobs in <see cref="Models"/>. Missing from older controllers.
-    /// </summary>
+    /// <summary>Versions of the last models that were taken back, for the jobs in <see cref="Models"/>.</summary>
     public IReadOnlyList<string>? Withdrawn { get; init; }
 
-    /// <summary>
-    /// Why the agent gets no model of a job that it asks for, by the name that it uses. Missing from older controllers.
-    /// </summary>
+    /// <summary>Why the agent gets no model of a job that it asks for, by the name that it uses.</summary>
     public IReadOnlyDictionary<string, string>? RefusedModels { get; init; }
 
-    /// <summary>
-    /// Runs that have left the task because they have completed, each as <c>JOB.GENERATION</c>. Missing from older controllers.
-    /// </summary>
+    /// <summary>Runs that have left the task because they have completed, each as <c>JOB.GENERATION</c>.</summary>
     public IReadOnlyList<string>? Completed { get; init; }
 }
 
@@ -85,11 +82,7 @@ internal sealed record TaskJob
     /// <summary>SHA-256 of the checkpoint that a worker starts from, by worker.</summary>
     public IReadOnlyDictionary<string, string>? Checkpoints { get; init; }
 
-    /// <summary><c>true</c> if the job has no agent that reads files by older rules.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool HasCurrentRules { get; init; }
-
-    /// <summary><c>true</c> if the job also learns the tensors of its ONNX file that older agents keep fixed, such as those of an LSTM.</summary>
+    /// <summary><c>true</c> if the job learns all tensors of its ONNX file. A run that an earlier release began may learn fewer.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LearnsWholeFile { get; init; }
 

@@ -26,9 +26,6 @@ internal sealed record ControllerBirth
     /// <summary>Programs with different protocol numbers do not train together. A missing number counts as 0.</summary>
     public int Protocol { get; init; }
 
-    /// <summary>Abilities that older controllers lack: <c>retired-config</c>. Missing before 0.5.0.</summary>
-    public IReadOnlyList<string>? Supports { get; init; }
-
     /// <summary>The status of its webhook. Missing without <c>--notify-file</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 }

@@ -7,15 +7,15 @@ namespace FlameEdge.Control.Fleet;
 public sealed record FleetProblem
 {
     /// <summary>
-    /// <c>lost</c>, <c>failed-job</c>, <c>unusable-model</c>, <c>refused-model</c> or <c>no-vote</c>. Readers add <c>dead-controller</c>
-    /// themselves. Accept values that you do not know.
+    /// <c>lost</c>, <c>failed-job</c>, <c>unusable-model</c>, <c>refused-model</c>, <c>no-vote</c> or <c>upgrade</c>. Readers add
+    /// <c>dead-controller</c> themselves. Accept values that you do not know.
     /// </summary>
     public required string Kind { get; init; }
 
     /// <summary>The job, if the problem concerns one.</summary>
     public string? Job { get; init; }
 
-    /// <summary>The agent, if the problem concerns one.</summary>
+    /// <summary>The agent or standby, if the problem concerns one.</summary>
     public string? Agent { get; init; }
 
     /// <summary>The dataset of the agent's monitor, if the problem concerns one.</summary>

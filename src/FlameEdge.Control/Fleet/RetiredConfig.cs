@@ -3,7 +3,7 @@ namespace FlameEdge.Control.Fleet;
 /// <summary>What a controller keeps of one agent's configuration.</summary>
 internal sealed record RetiredConfig
 {
-    /// <summary>The question that a controller answers with this. The controller's birth lists it as an ability.</summary>
+    /// <summary>The question that a controller answers with this.</summary>
     internal const string Question = "retired-config";
 
     /// <summary>Name of the agent.</summary>

@@ -23,7 +23,7 @@ public sealed record TelemetryFigures
     /// </summary>
     public string? Fault { get; init; }
 
-    /// <summary>The percentage of the dataset's recent messages that were lost, from 0 to 100. Older agents do not report it.</summary>
+    /// <summary>The percentage of the dataset's recent messages that were lost, from 0 to 100.</summary>
     public int? DroppedPercent { get; init; }
 
     /// <summary>The progress towards the dataset's first window or row. Missing if it does not wait for time or samples.</summary>
@@ -32,7 +32,7 @@ public sealed record TelemetryFigures
     /// <summary>Rows that do not fit the present settings, and return with their own. Missing if there are none.</summary>
     public int? SetAside { get; init; }
 
-    /// <summary><c>true</c> if the rows hold raw samples. Missing otherwise, and from older agents.</summary>
+    /// <summary><c>true</c> if the rows hold raw samples. Missing otherwise.</summary>
     public bool? Raw { get; init; }
 
     /// <summary><c>images</c> or <c>wav</c> if the messages are pictures or clips. Missing otherwise.</summary>

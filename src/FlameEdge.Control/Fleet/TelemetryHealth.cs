@@ -5,8 +5,7 @@ namespace FlameEdge.Control.Fleet;
 /// <summary>Decides by its figures whether a dataset works.</summary>
 internal static class TelemetryHealth
 {
-    // Released agents do not report that they are still filling their first window. So a dataset may have no row until this many messages
-    // have arrived.
+    // A dataset that has no row after this many messages, and does not wait for its first window, has a fault.
     private const int ManyMessages = 100;
 
     // The first windows of a counter, and those before the first label, give no row. That is not a fault.
@@ -23,13 +22,9 @@ internal static class TelemetryHealth
     private static long OwnMessages(TelemetryFigures figures) =>
         figures.Messages - Dropped(figures, static reason => reason == DropReason.OtherDevice);
 
-    // Agents that report their recent losses also report a full dataset as a fault. For released agents, all drops since their start count.
     private static bool DropsMost(TelemetryFigures figures) =>
-        figures.DroppedPercent is { } percent
-            ? percent > 50
-                || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures))
-            : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
-                || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
+        figures.DroppedPercent > 50
+        || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures));
 
     private static bool LacksRows(TelemetryFigures figures) =>
         (figures.Windows ?? figures.Rows.Values.Sum()) == 0

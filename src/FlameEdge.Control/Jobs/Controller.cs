@@ -52,9 +52,6 @@ internal sealed class Controller(
     /// <summary>Returns unused memory to the system, after a large model was built.</summary>
     internal Func<Task>? GiveBackMemoryAsync { get; init; }
 
-    /// <summary>Takes the content of a model file. Returns true if older agents cannot train all of it.</summary>
-    internal Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
-
     /// <summary>The agents' reports on which models they use on live data. If null, no trial gets a vote.</summary>
     public ILiveBoard? Live { get; init; }
 
@@ -74,7 +71,6 @@ internal sealed class Controller(
             TakeDownAsync = TakeDownAsync,
             MakeModel = MakeModel,
             GiveBackMemoryAsync = GiveBackMemoryAsync,
-            NeedsWholeFile = NeedsWholeFile,
             Live = Live,
             Problems = Problems,
             Loaded = _loaded,

@@ -81,7 +81,7 @@ public sealed record JobStatus
     /// <summary>Errors of that model, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
-    /// <summary><c>true</c> if that score is of the model's own run: before the first round, with trees, or with an older agent.</summary>
+    /// <summary><c>true</c> if that score is of the model's own run: before the first round, or with trees.</summary>
     public bool? IsFormerOfOtherRows { get; init; }
 
     /// <summary>The versions of each result, the newest first. Those that do not fit are left out.</summary>
@@ -89,9 +89,6 @@ public sealed record JobStatus
 
     /// <summary>Number of all versions.</summary>
     public int? VersionCount { get; init; }
-
-    /// <summary>After a revert: up to three agents before 0.4.0 whose monitors may keep the withdrawn version.</summary>
-    public IReadOnlyList<string>? OlderMonitors { get; init; }
 
     /// <summary>The model that monitors get, such as <c>machines@3fa1c0de</c>. Its version counts the gateways that use it.</summary>
     public string? Model { get; init; }

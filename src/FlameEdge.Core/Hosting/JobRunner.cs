@@ -375,8 +375,7 @@ internal sealed class JobRunner(JobSetup setup)
         }
 
         var next = new StateChange(Incarnations, key, System.Text.Encoding.ASCII.GetBytes((last + 1).ToString()));
-        var hasCurrentRules = stored == 0 && !setup.HasFormerRules;
-        await setup.State.CommitAsync(hasCurrentRules ? [next, DescriptionStore.FirstStartOf(key)] : [next], cancellationToken);
+        await setup.State.CommitAsync(stored == 0 ? [next, DescriptionStore.FirstStartOf(key)] : [next], cancellationToken);
         return last + 1;
     }
 }

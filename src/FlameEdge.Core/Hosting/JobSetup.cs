@@ -55,9 +55,6 @@ internal sealed record JobSetup
     /// </summary>
     public long IncarnationFloor { get; init; }
 
-    /// <summary>True if workers that start for the first time, and send no report on their data, read files by the former rules.</summary>
-    internal bool HasFormerRules { get; init; }
-
     /// <summary>Whether an ONNX file learns only the tensors of older versions, as a controller has decided; null to ask the state.</summary>
     internal bool? HasFormerTensors { get; init; }
 

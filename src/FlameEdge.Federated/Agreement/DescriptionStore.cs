@@ -17,7 +17,7 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     private const string Rules = "rules";
 
     // Versions up to 3bb77835 stored only the number of the rules, and ignored the description in a model file.
-    private static readonly byte[] s_firstStart = Encoding.ASCII.GetBytes($"[{DataRules.Current},\"{DescribedFile.Support}\"]");
+    private static readonly byte[] s_firstStart = Encoding.ASCII.GetBytes($"[{DataRules.Current},\"model-files\"]");
 
     /// <summary>The state change that records the current rules. A worker commits it at its first start in a run.</summary>
     public static StateChange FirstStartOf(string worker) => new(Rules, worker, s_firstStart);

@@ -7,7 +7,6 @@ using FlameEdge.LiteDb;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
-using FlameEdge.Onnx.Declared;
 using FlameEdge.Operating;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -111,7 +110,6 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             TakeDownAsync = (agent, cancellation) => FormerNotices.TakeDownAsync(session, mqtt.Prefix, agent, cancellation),
             MakeModel = LearnedModel.PredictorAsync,
             GiveBackMemoryAsync = Agents.MemoryReturn.Shared.GiveBackAsync,
-            NeedsWholeFile = NewerNeeds.AreIn,
             Live = session.Live,
         };
         await using var beside = await started(controller, session);

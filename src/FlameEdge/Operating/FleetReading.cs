@@ -180,6 +180,7 @@ internal static class FleetReading
             Agent = name,
             Incarnation = 1,
             Version = "",
+            Protocol = Protocol.Number,
             Hardware = new()
             {
                 Architecture = "x64",
@@ -192,7 +193,6 @@ internal static class FleetReading
             Programs = [.. job.Graph.Roles.Select(role => role.Program).Distinct(StringComparer.Ordinal)],
             Datasets = [.. job.Datasets.Keys.Select(dataset => new DatasetOnBoard(dataset.Value))],
             Kinds = [.. job.Graph.Roles.SelectMany(job.OwnKindsOf).Select(static kind => kind.Id).Distinct(StringComparer.Ordinal)],
-            Supports = [.. job.Graph.Roles.SelectMany(role => new RoleNeeds(job, role).Supports).Distinct(StringComparer.Ordinal)],
         };
 
     private static List<FirmwareProfile> ProfilesIn(string folder)

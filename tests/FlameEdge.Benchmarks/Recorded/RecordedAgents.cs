@@ -98,7 +98,7 @@ internal sealed class RecordedAgents(int count) : IDisposable
             Limits = new(),
             Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
             Programs = ["trainer", "aggregator", "middle-aggregator"],
-            Supports = ["dataset-ids", "start", "kinds", "data-rules", "job-slices"],
+            Supports = ["job-slices"],
             Datasets = [new($"rows-{number}", 100, Labels(number))],
             DatasetCount = 1,
         };

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlameEdge.Cli.Tests.CExport;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Models;
@@ -300,7 +299,7 @@ public sealed class ChangeForecastTests : IDisposable
     }
 
     [Fact]
-    public void A_job_that_learns_the_change_needs_newer_agents_and_is_another_job_for_a_resume()
+    public void A_job_that_learns_the_change_is_another_job_for_a_resume()
     {
         var made = new CsvJob([Meter("old.csv", Rising)], "kw", new() { Kind = "trees" })
         {
@@ -314,7 +313,6 @@ public sealed class ChangeForecastTests : IDisposable
             (made with { LearnsChange = true, HasHistory = true }).Read(),
         ];
 
-        Assert.Equal([0, 2, 2], jobs.Select(job => job.Graph.Roles.Count(role => new RoleNeeds(job, role).Supports.Contains("change"))));
         Assert.Distinct(jobs.Select(job => JobFingerprint.Of(Expansion.Expand(job))));
     }
 

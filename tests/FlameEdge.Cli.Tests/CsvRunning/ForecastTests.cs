@@ -1,4 +1,3 @@
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Onnx.Predicting;
@@ -66,14 +65,12 @@ public sealed class ForecastTests : IDisposable
     }
 
     [Fact]
-    public void A_job_with_a_calendar_needs_newer_agents_and_is_another_job_for_a_resume()
+    public void A_job_with_a_calendar_is_another_job_for_a_resume()
     {
         var made = new CsvJob([Meter()], "kw", new() { Kind = "trees" }) { PredictsNumbers = true, Ahead = TimeSpan.FromDays(1) };
         var plain = made.Read();
         var dated = (made with { Calendar = ["hour"] }).Read();
 
-        Assert.All(dated.Graph.Roles, role => Assert.Contains("calendar", new RoleNeeds(dated, role).Supports));
-        Assert.All(plain.Graph.Roles, role => Assert.DoesNotContain("calendar", new RoleNeeds(plain, role).Supports));
         Assert.NotEqual(JobFingerprint.Of(Expansion.Expand(plain)), JobFingerprint.Of(Expansion.Expand(dated)));
     }
 

@@ -74,15 +74,10 @@ public class ContentExchangeTests
         Assert.Equal(canDiffer ? [ContentExchange.HashOf(known)] : [], made);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Unknown_content_is_refused_at_once_also_by_a_release_that_sends_it_empty(bool isSentEmpty)
+    [Fact]
+    public async Task Unknown_content_is_refused_at_once()
     {
-        await using var keeper = await OpenAsync(
-            ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1),
-            isSentEmpty ? [] : null
-        );
+        await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), null);
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
         var fetched = reader.FetchAsync(

@@ -50,12 +50,13 @@ public sealed class FleetJsonTests
                     Session = "s",
                     AliveSession = "a",
                     Version = "v",
+                    Protocol = 7,
                     Commit = "0123abcd",
                     Profile = "pi",
                     Runtimes = new Dictionary<string, string> { ["onnx"] = "1.22" },
                     Programs = ["trainer"],
                     Kinds = ["robust/mid-range"],
-                    Supports = ["dataset-ids"],
+                    Supports = ["job-slices"],
                     Hardware = new()
                     {
                         Architecture = "arm64",
@@ -95,13 +96,13 @@ public sealed class FleetJsonTests
                     Notify = [s_webhook],
                 },
                 """{"agent":"gw1","incarnation":3"""
-                    + ""","session":"s","aliveSession":"a","version":"v","commit":"0123abcd","profile":"pi","isCluster":true"""
+                    + ""","session":"s","aliveSession":"a","version":"v","protocol":7,"commit":"0123abcd","profile":"pi","isCluster":true"""
                     + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
                     + ""","model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4"""
                     + ""","largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true"""
                     + ""","power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80"""
                     + ""","workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"]"""
-                    + ""","supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
+                    + ""","supports":["job-slices"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
                     + ""","datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9"""
                     + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"telemetrySummary":{"count":30,"faulty":1},"uses":["j"],"""
                     + "\"lostState\":\"rows\",\"stateFault\":\"full\","
@@ -166,6 +167,7 @@ public sealed class FleetJsonTests
                 {
                     Epoch = 1,
                     Controller = "c",
+                    Protocol = 7,
                     Revision = 2,
                     IsDraining = true,
                     Remove = ["j.f"],
@@ -186,13 +188,13 @@ public sealed class FleetJsonTests
                             Workers = new Dictionary<string, int> { ["w_0"] = 1 },
                             Leased = ["w_0"],
                             Checkpoints = new Dictionary<string, string> { ["w_0"] = Hash },
-                            HasCurrentRules = true,
+                            LearnsWholeFile = true,
                         },
                     ],
                 },
-                """{"epoch":1,"controller":"c","revision":2"""
+                """{"epoch":1,"controller":"c","protocol":7,"revision":2"""
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
-                    + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
+                    + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"learnsWholeFile":true}]"""
                     + ""","isDraining":true,"models":{"j":"ab12"},"currentModels":{"j":"cd34"}"""
                     + ""","remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}"""
                     + ""","completed":["j.e"]}""",
@@ -312,7 +314,6 @@ public sealed class FleetJsonTests
                         },
                     ],
                     VersionCount = 1,
-                    OlderMonitors = ["a"],
                     Model = "j@12345678",
                     Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch },
                     RefusedModel = "worse",
@@ -334,7 +335,7 @@ public sealed class FleetJsonTests
                     + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
                     + ""","rmse":3}],"isFormerOfOtherRows":true"""
                     + ""","versions":[{"name":"j@12345678","state":"current","time":"1970-01-01T00:00:00Z"}],"versionCount":1"""
-                    + ""","olderMonitors":["a"],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
+                    + ""","model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
                     + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
                     + ""","request":"r","withdrawn":["j@ab12"],"refusal":"no","warning":"alone"}""",
                 """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
@@ -401,12 +402,10 @@ public sealed class FleetJsonTests
                     Standby = true,
                     Copy = "h",
                     Version = "v",
-                    Supports = ["x"],
+                    Protocol = 7,
                     Notify = [s_webhook],
                 },
-                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v","supports":["x"],"""
-                    + WebhookJson
-                    + "}",
+                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v","protocol":7,""" + WebhookJson + "}",
                 """{"controller":"c","epoch":2,"session":"s"}"""
             },
             {

@@ -65,23 +65,6 @@ public class EqualDevicesTests
     }
 
     [Fact]
-    public void An_agent_of_the_first_release_gets_the_plain_name_and_a_second_one_is_left_out_with_a_reason()
-    {
-        var fleet = Fleet("a").Up(Birth("y") with { Supports = [] }).Up(Birth("z") with { Supports = [] });
-        fleet.Wish("demo", s_job);
-        fleet.Review();
-        Assert.Equal([("room", "y"), ("room-a", "a")], Trainers(fleet));
-        Assert.Equal(
-            "z runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
-            fleet.Status().Reason
-        );
-        AgentBirth[] births = [Birth("a"), Birth("y") with { Supports = [] }, Birth("z") with { Supports = [] }];
-        Assert.Equal(fleet.Status().Reason, PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births));
-        Assert.Null(PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births[..2]));
-        Assert.Equal(2, PatternFilling.Fill(JsonDocument.Parse(s_job).RootElement, births)!.Datasets.Count);
-    }
-
-    [Fact]
     public void Data_of_a_lost_device_does_not_move_to_another_that_has_data_of_the_same_name()
     {
         var fleet = Fleet("a", "b", "c");

@@ -127,7 +127,7 @@ public sealed class FleetMetricsTests
         Assert.Equal([1.5, 1.5], Read("flameedge.job.loss").Concat(Read("flameedge.round.loss")).Select(one => one.Value));
         Assert.Equal((7, 2, 3), (Updates("counted"), Updates("late"), Updates("other")));
 
-        void Report(string agent, string keys) => fleet.PostOfJob("reported", agent, BulletinKind.Round, $"{{{keys}}}");
+        void Report(string agent, string keys) => fleet.PostOfJob("reported", agent, BulletinKind.Round, $"{{{keys.Trim()}}}");
 
         IReadOnlyList<MetricsProbe.Measured> Read(string instrument) => probe.Read(instrument, "flameedge.job.name", "reported");
 

@@ -29,7 +29,7 @@ public sealed class LastCheckpointTests
     }
 
     [Fact]
-    public void With_a_released_agent_the_reason_names_the_round_of_the_model()
+    public void Without_a_last_checkpoint_the_reason_names_the_round_of_the_model()
     {
         End(storedRound: 2, last: null);
 

@@ -15,15 +15,8 @@ public sealed class LoopGraceTests
     public void The_controller_waits_a_limited_time_for_an_own_loop(WorkPhase phase, int seconds, bool isLate)
     {
         var fleet = new ScriptedFleet()
-            .Up(ScriptedFleet.Birth("a") with { Supports = [KindCatalog.Support, OwnModel.Support], Programs = ["aggregator"] })
-            .Up(
-                ScriptedFleet.Birth("b", "d-0", "d-1") with
-                {
-                    Supports = [KindCatalog.Support, OwnModel.Support],
-                    Programs = ["trainer"],
-                    Kinds = ["trainer/mine"],
-                }
-            );
+            .Up(ScriptedFleet.Birth("a") with { Programs = ["aggregator"] })
+            .Up(ScriptedFleet.Birth("b", "d-0", "d-1") with { Programs = ["trainer"], Kinds = ["trainer/mine"] });
         fleet.Wish("demo", ScriptedFleet.Job(more: ""","model":{"kind":"own","trainer":"mine","path":"first.safetensors"}"""));
         fleet.Review();
         fleet.Report("a", WorkPhase.Running);

@@ -1,51 +1,35 @@
-using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
-using FlameEdge.Control.Jobs.Members;
-using FlameEdge.Federated;
-using FlameEdge.Models.Description;
+using System.Text;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
-/// <summary>Jobs that start from a model file. Agent a is older, and agent b has the support <c>model-files</c>.</summary>
+/// <summary>Jobs that start from a model file.</summary>
 public class ModelFileJobTests
 {
-    private const string File = ""","model":{"kind":"onnx","path":"model.onnx"}""";
+    private static readonly string s_job = ScriptedFleet.Job(more: ""","model":{"kind":"onnx","path":"net.onnx"}""");
 
-    [Theory]
-    [InlineData("{}", File)]
-    [InlineData("""{"repeat":"1d"}""", "")]
-    public void The_aggregator_goes_to_the_newer_agent_although_the_older_one_is_idle(string settings, string model)
+    [Fact]
+    public void A_request_that_is_repeated_while_its_file_is_on_its_way_starts_no_second_fetch()
     {
-        var fleet = Fleet(hasNewer: true);
-        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-1"}]""", fleet: settings, more: model));
+        var fleet = ScriptedFleet.TwoAgents();
+        var request = $$$"""{"state":"running","request":"r","text":{{{s_job}}},"files":{"net.onnx":"{{{new string('a', 64)}}}"}}""";
 
-        Assert.Contains("aggregator_0", fleet.Review().WorkersOf("b"));
+        fleet.Wish("demo", request);
+        Assert.Single(fleet.Review().Last.Fetches);
+        fleet.Wish("demo", request);
+        Assert.Empty(fleet.Review().Last.Fetches);
     }
 
-    [Theory]
-    [InlineData(true, "pooled", false)]
-    [InlineData(true, "none", true)]
-    [InlineData(false, "pooled", true)]
-    public void The_job_completes_and_names_the_older_agent_where_it_matters(bool hasNewer, string standardize, bool isNamed)
+    [Fact]
+    public void A_new_run_learns_the_whole_file_and_a_stored_one_keeps_its_tensors()
     {
-        var fleet = Fleet(hasNewer);
-        fleet.Wish("demo", ScriptedFleet.Job(datasets: $$"""[{"name":"d-0","standardize":"{{standardize}}"}]""", more: File));
-        fleet.Review().Report("a", WorkPhase.Done, round: 5);
-        if (hasNewer)
-        {
-            fleet.Report("b", WorkPhase.Done, round: 5);
-        }
+        var fleet = ScriptedFleet.TwoAgents();
+        fleet.Wish("demo", s_job);
+        Assert.True(fleet.Review().TaskOf("b")?.Jobs.Single().LearnsWholeFile);
 
-        var status = fleet.Review().Pass(6).Status();
+        fleet.Restart(change: static stored =>
+            Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(stored).Replace("\"learnsWholeFile\":true,", "", StringComparison.Ordinal))
+        );
 
-        Assert.Equal(JobPhase.Completed, status.State);
-        Assert.Equal(isNamed, status.Reason!.Contains("the older agent on a ", StringComparison.Ordinal));
-    }
-
-    private static ScriptedFleet Fleet(bool hasNewer)
-    {
-        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0") with { Supports = [DatasetNames.Support, StartModel.Support] });
-        var newer = ScriptedFleet.Birth("b", "d-1") with { Supports = [DatasetNames.Support, StartModel.Support, DescribedFile.Support] };
-        return (hasNewer ? fleet.Up(newer) : fleet).Review();
+        Assert.False(fleet.TaskOf("b")?.Jobs.Single().LearnsWholeFile);
     }
 }

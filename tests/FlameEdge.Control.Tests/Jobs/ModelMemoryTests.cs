@@ -71,9 +71,8 @@ public sealed class ModelMemoryTests
         );
         var parameters = DeclaredModel.CountOf(declared.Model!, [1, 64], 3);
 
-        Assert.Equal(3_000_000, new RoleNeeds(file, site, new(IsLearnedWhole: true, Bytes: 1_000_000)).LeastMemory);
+        Assert.Equal(3_000_000, new RoleNeeds(file, site, modelFileBytes: 1_000_000).LeastMemory);
         Assert.Equal(52 * parameters, WorkerMemory.LeastOf(declared, site));
-        Assert.Contains(PatchJobs.Support, new RoleNeeds(file, site).Supports);
     }
 
     [Fact]

@@ -87,12 +87,9 @@ public class OwnKindJobTests
     [Fact]
     public void An_own_loss_waits_for_agents_that_have_it_and_an_unknown_one_is_refused()
     {
-        var older = ScriptedFleet.Birth("a", "d-0") with { Supports = [KindCatalog.Support] };
-        var able = older with { Supports = [KindCatalog.Support, OwnLosses.Support], Kinds = ["loss/focal"] };
-        var fleet = new ScriptedFleet()
-            .Up(older)
-            .Up(ScriptedFleet.Birth("b", "d-1") with { Supports = able.Supports, Kinds = able.Kinds })
-            .Review();
+        var plain = ScriptedFleet.Birth("a", "d-0");
+        var able = plain with { Kinds = ["loss/focal"] };
+        var fleet = new ScriptedFleet().Up(plain).Up(ScriptedFleet.Birth("b", "d-1") with { Kinds = able.Kinds }).Review();
 
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", more: ""","training":{"loss":"focal"}"""));
         fleet.Review();
@@ -116,11 +113,10 @@ public class OwnKindJobTests
         var a = ScriptedFleet.Birth("a", "d-0");
         var b = ScriptedFleet.Birth("b", "d-1");
         return new ScriptedFleet()
-            .Up(a with { Supports = [.. a.Supports, KindCatalog.Support] })
+            .Up(a)
             .Up(
                 b with
                 {
-                    Supports = [.. b.Supports, KindCatalog.Support],
                     Kinds = ["robust/my-rule"],
                     Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1", ["mine"] = "1" },
                 }

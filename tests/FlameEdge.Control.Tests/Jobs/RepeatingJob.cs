@@ -97,14 +97,14 @@ internal sealed class RepeatingJob
     public void Vote(string agent, int model, bool accepts, int used) =>
         Say(agent, $$"""{"model":"{{Name(used)}}","verdicts":[{"model":"{{Name(model)}}","accepts":{{(accepts ? "true" : "false")}}}]}""");
 
-    /// <summary>An agent of 0.4.0 uses this model, which is its vote.</summary>
-    public void Take(string agent, int model) => Say(agent, $$"""{"model":"{{Name(model)}}","time":"2026-01-01T00:00:00Z"}""");
+    /// <summary>Its monitor has voted for this model, and uses it.</summary>
+    public void Take(string agent, int model) => Vote(agent, model, accepts: true, used: model);
 
     /// <summary>It has tried this one and keeps another.</summary>
     public void Refuse(string agent, int model, int kept) =>
         Say(
             agent,
-            $$"""{"model":"{{Name(kept)}}","refused":"{{Name(model)}} was tried and is not used: it no longer recognizes 'worn'"}"""
+            $$"""{"model":"{{Name(kept)}}","verdicts":[{"model":"{{Name(model)}}","accepts":false,"why":"it no longer recognizes 'worn'"}]}"""
         );
 
     /// <summary>The models that these agents are offered.</summary>

@@ -133,18 +133,12 @@ public class RepeatingJobTests
     }
 
     [Fact]
-    public void Agents_of_the_first_release_take_part_but_do_not_keep_the_model()
+    public void The_document_for_agents_lacks_the_keys_that_only_the_controller_needs()
     {
-        var fleet = new ScriptedFleet()
-            .Up(ScriptedFleet.Birth("a", "d-0") with { Supports = [] })
-            .Up(ScriptedFleet.Birth("b", "d-1") with { Supports = [] });
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"lease":"10s","repeat":"1d","canary":2}"""));
         fleet.Review();
-        Assert.Contains("needs start, has nothing on a, b", fleet.Status().Reason, StringComparison.Ordinal);
 
-        fleet.Up(ScriptedFleet.Birth("c")).Review();
-        Assert.Equal(["aggregator_0"], fleet.WorkersOf("c"));
-        Assert.Equal(["trainer_0"], fleet.WorkersOf("a"));
         Assert.Equal("""{"lease":"10s"}""", fleet.Documents[fleet.TaskOf("a")!.Jobs[0].Document].Text.GetProperty("fleet").GetRawText());
     }
 

@@ -5,9 +5,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Controlling;
-using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Diagnostics;
-using FlameEdge.Federated;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -87,7 +85,6 @@ internal sealed class ScriptedFleet
             Limits = new(),
             Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
             Programs = ["trainer", "aggregator", "middle-aggregator"],
-            Supports = [DatasetNames.Support, StartModel.Support],
             Datasets = [.. datasets.Select(name => new DatasetOnBoard(name))],
             DatasetCount = datasets.Length,
         };
@@ -194,8 +191,21 @@ internal sealed class ScriptedFleet
     public void Post(string agent, BulletinKind kind, byte[] json) =>
         Core.Intake.Take(new(BulletinTopic.OfFleet(new AgentId(agent), kind), json), Now);
 
-    public void PostOfJob(string job, string agent, BulletinKind kind, string json) =>
+    /// <summary>A report on a round or the end gets the name of the agent's top worker, unless it has one.</summary>
+    public void PostOfJob(string job, string agent, BulletinKind kind, string json)
+    {
+        var life = Core.Lives.GetValueOrDefault(job);
+        if (
+            life?.Record.Workers.Find(worker => worker.Agent == agent && life.Results.Of(worker.Id) is not null) is { } top
+            && json is ['{', '"', ..]
+            && !json.Contains("\"worker\":\"" + top.Role, StringComparison.Ordinal)
+        )
+        {
+            json = $"{{\"worker\":\"{top.Id}\",{json[1..]}";
+        }
+
         Core.Intake.Take(new(BulletinTopic.OfJob(new JobId(job), new AgentId(agent), kind), Encoding.UTF8.GetBytes(json)), Now);
+    }
 
     public ScriptedFleet Review()
     {

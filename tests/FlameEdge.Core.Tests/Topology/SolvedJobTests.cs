@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Testing;
 
@@ -11,12 +10,11 @@ public sealed class SolvedJobTests
     [Theory]
     [InlineData("", 1)]
     [InlineData(""" "predict": "input", """, 2)]
-    public void The_key_alone_gives_the_rounds_and_asks_for_agents_that_know_it(string predict, int rounds)
+    public void The_key_alone_gives_the_rounds(string predict, int rounds)
     {
         var job = JobTexts.Sound(Star(predict));
 
         Assert.Equal((rounds, TimeSpan.FromHours(1)), (job.Rounds.Count, job.Rounds.Deadline));
-        Assert.All(job.Graph.Roles, role => Assert.Contains("last-layers", new RoleNeeds(job, role).Supports));
     }
 
     [Theory]

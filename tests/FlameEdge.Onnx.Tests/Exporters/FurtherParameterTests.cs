@@ -27,7 +27,6 @@ public class FurtherParameterTests
 
         Assert.Equal(learns ? ["head.weight", name] : ["head.weight"], names);
         Assert.DoesNotContain(0.5f, values);
-        Assert.Equal(learns, NewerNeeds.AreIn(model.ToByteArray()));
     }
 
     [Fact]

@@ -31,7 +31,6 @@ public class RecurrentFileTests
                 Network().Graph.Node.Select(node => node.OpType),
                 ModelProto.Parser.ParseFrom(trainer.Export()).Graph.Node.Select(node => node.OpType)
             );
-            Assert.True(NewerNeeds.AreIn(Network().ToByteArray()));
         });
 
     [Fact]

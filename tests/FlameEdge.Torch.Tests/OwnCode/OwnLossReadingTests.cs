@@ -13,14 +13,13 @@ public sealed class OwnLossReadingTests
     [InlineData("focal")]
     [InlineData("weighted-cross-entropy")]
     [InlineData("mean-squared-log")]
-    public void Trainers_and_the_top_need_the_loss_and_all_roles_an_agent_that_reads_it(string loss)
+    public void Trainers_and_the_top_need_the_loss(string loss)
     {
         var job = JobTexts.Sound(JobTexts.ThreeTiers, JobTexts.Set("training.loss", loss));
 
         var needs = job.Graph.Roles.Select(role => new RoleNeeds(job, role)).ToList();
 
         Assert.Equal([$"loss/{loss}", null, $"loss/{loss}"], needs.Select(static role => role.Kinds.SingleOrDefault()?.Id));
-        Assert.All(needs, static role => Assert.Contains("own-loss", role.Supports));
         Assert.Equal(LossKind.CrossEntropy, job.Training.Loss);
     }
 

@@ -6,9 +6,6 @@ internal static class CalendarFeatures
     /// <summary>Their <see cref="DescribedFeature.Kind"/>.</summary>
     public const string Kind = "calendar";
 
-    /// <summary>What an agent that can make them lists under <c>supports</c>.</summary>
-    public const string Support = "calendar";
-
     /// <summary>The input with the hours since midnight: 13.5 at 13:30.</summary>
     public const string Hour = "calendar hour";
 

@@ -9,9 +9,6 @@ internal static class ChangeFeatures
     /// <summary>The <see cref="DescribedFeature.Kind"/> of the history.</summary>
     public const string Kind = "history";
 
-    /// <summary>What an agent that knows both keys lists under <c>supports</c>.</summary>
-    public const string Support = "change";
-
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
     private static readonly TimeSpan s_week = TimeSpan.FromDays(7);
 

@@ -1,9 +1,6 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>
-/// The versions of the rules that turn files into rows. A run keeps the rules that it began with. A job uses rules that all its agents
-/// support.
-/// </summary>
+/// <summary>The versions of the rules that turn files into rows. A run keeps the rules that it began with.</summary>
 internal static class DataRules
 {
     /// <summary>Version 59fe7813: yes and no are texts, names are compared as written, and rows are not sorted.</summary>
@@ -11,7 +8,4 @@ internal static class DataRules
 
     /// <summary>Yes and no are numbers, names are compared in their composed form, and rows are put in the order of their times.</summary>
     public const int Current = 1;
-
-    /// <summary>The name that agents list under <c>supports</c> if they know <see cref="Current"/>.</summary>
-    public const string Support = "data-rules";
 }

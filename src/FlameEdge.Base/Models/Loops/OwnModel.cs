@@ -9,9 +9,6 @@ namespace FlameEdge.Models.Loops;
 /// <remarks>Its layout has the floating-point tensors of the job's file that are not frozen. All others keep the file's values.</remarks>
 internal sealed class OwnModel : ITrainer, IModelExporter
 {
-    /// <summary>An agent lists this under <c>supports</c> if it can run any worker of such a job.</summary>
-    public const string Support = "own-trainers";
-
     /// <summary>The name of the result.</summary>
     public const string ResultFile = "model.safetensors";
 

@@ -25,9 +25,6 @@ internal sealed record ModuleFile(
     IReadOnlyDictionary<string, string> Metadata
 )
 {
-    /// <summary>An agent lists this under <c>supports</c> if it starts a module from a file.</summary>
-    public const string Support = "module-files";
-
     public const string ModuleKey = "flameedge.module";
     public const string ShapeKey = "flameedge.sampleShape";
     public const string OutputsKey = "flameedge.outputs";

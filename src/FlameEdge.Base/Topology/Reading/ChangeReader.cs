@@ -19,7 +19,6 @@ internal static class ChangeReader
         {
             LearnsChange = fields.OneOf("learn", ["value", Change]) == Change,
             HasHistory = fields.OneOf("history", ["none", Week]) == Week,
-            NamesChange = (fields["learn"] ?? fields["history"]) is not null,
         };
         if (ProblemOf(source) is { } problem && (fields["learn"] ?? fields["history"]) is { } node)
         {

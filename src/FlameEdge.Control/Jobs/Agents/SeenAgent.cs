@@ -3,6 +3,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Control.Jobs.Repairing;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Agents;
 
@@ -42,8 +43,11 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>A task of an earlier epoch whose withdrawn versions the controller has not read yet; null for none.</summary>
     public AgentTask? FormerTask { get; set; }
 
-    /// <summary>True if the broker has delivered a task for the agent, even one without work.</summary>
-    public bool HasTask { get; set; }
+    /// <summary>The protocol number in the task of an earlier controller, even one without work; null if the broker has delivered none.</summary>
+    public int? FormerProtocol { get; set; }
+
+    /// <summary>True if the agent has another protocol number than the controller. It gets no new worker, model or vote.</summary>
+    public bool IsOfOtherRelease => Birth is { Protocol: not Protocol.Number };
 
     /// <summary>The latest task that this controller sent to the agent; null for none.</summary>
     public AgentTask? SentTask { get; set; }

@@ -1,7 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
@@ -107,7 +106,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         {
             life.IsCheckpointArriving = true;
 
-            // Earlier releases name no generation, and the job may be replaced during the fetch.
+            // The job may be replaced during the fetch.
             var offer = note with { Generation = life.Record.Generation };
             _work.Start($"checkpoint of {job}", token => FetchCheckpointAsync(job, group, agent, offer, token));
         }
@@ -163,16 +162,12 @@ internal sealed class ControllerContent : IAsyncDisposable
     {
         try
         {
-            if (
-                WholeFiles.FileOf(submission.Wish) is not { } hash
-                || await _parts.Memory.ReadAsync(hash, cancellationToken) is not { } file
-            )
-            {
-                return submission;
-            }
-
-            bool? isWhole = _parts.NeedsWholeFile is { } examine ? await Task.Run(() => examine(file), cancellationToken) : null;
-            return submission with { NeedsWholeFile = isWhole, ModelFileBytes = file.Length };
+            return submission.ModelFile is { } hash && await _parts.Memory.ReadAsync(hash, cancellationToken) is { } file
+                ? submission with
+                {
+                    ModelFileBytes = file.Length,
+                }
+                : submission;
         }
         catch (Exception error) when (error is StateException or IOException)
         {

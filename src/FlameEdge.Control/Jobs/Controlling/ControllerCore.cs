@@ -212,8 +212,10 @@ internal sealed class ControllerCore
 
     /// <summary>True for work that this controller has no record of, and that no run of its own takes the place of.</summary>
     public bool IsUnknown(TaskJob work) =>
-        _jobs.GetValueOrDefault(work.Job)?.Record is not { } record
-        || (record.Outcome is not null && record.Generation != work.Generation && !record.EarlierGenerations.Contains(work.Generation));
+        _jobs.GetValueOrDefault(work.Job)?.Record is { } record
+            ? record.Outcome is not null && record.Generation != work.Generation && !record.EarlierGenerations.Contains(work.Generation)
+            // A deleted job stays in the task of an agent that waits for its upgrade.
+            : !Removals.Runs.Exists(run => run.IsUnwanted && run.Name == $"{work.Job}.{work.Generation}");
 
     // Such work must not return when this controller's own run has ended.
     private bool IsReplaced(TaskJob work) =>

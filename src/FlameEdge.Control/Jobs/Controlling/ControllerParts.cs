@@ -42,9 +42,6 @@ internal sealed record ControllerParts(
     /// <inheritdoc cref="Controller.MakeModel"/>
     public MakeModel? MakeModel { get; init; }
 
-    /// <inheritdoc cref="Controller.NeedsWholeFile"/>
-    public Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
-
     /// <inheritdoc cref="Controller.Live"/>
     public ILiveBoard? Live { get; init; }
 
@@ -57,7 +54,6 @@ internal sealed record ControllerParts(
             Session = Options.Session,
             Version = Options.Version,
             Protocol = Protocol.Number,
-            Supports = [RetiredConfig.Question],
         };
 
     /// <summary>One of the controller's own topics.</summary>

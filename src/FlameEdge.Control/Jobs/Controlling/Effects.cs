@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Results;
@@ -58,8 +60,13 @@ internal sealed class Effects
 /// <param name="Wish">The request.</param>
 internal sealed record Submission(string Job, string Operator, DesiredJob Wish)
 {
-    /// <summary>True if older agents cannot train all of the job's model file; null if the file was not examined.</summary>
-    public bool? NeedsWholeFile { get; init; }
+    /// <summary>The SHA-256 of the model file that was sent with the job; null if there is none.</summary>
+    public string? ModelFile =>
+        Wish.Text is { ValueKind: JsonValueKind.Object } job
+        && JsonObject.Create(job)?["model"] is JsonObject model
+        && model["path"] is { } path
+            ? Wish.Files?.GetValueOrDefault(path.ToString())
+            : null;
 
     /// <summary>The size of the job's model file; 0 if the file was not examined.</summary>
     public long ModelFileBytes { get; init; }

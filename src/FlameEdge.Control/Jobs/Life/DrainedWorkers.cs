@@ -28,7 +28,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             }
 
             places.Unload(load, worker);
-            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFileBytes);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
                 events.Add(

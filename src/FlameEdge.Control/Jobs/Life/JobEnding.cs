@@ -1,7 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
@@ -10,7 +9,14 @@ using FlameEdge.Federated.HeldOut;
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>Decides when a job has ended, and with which outcome.</summary>
-internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWorkers results, TopReports reports, ControllerOptions options)
+internal sealed class JobEnding(
+    JobRecord record,
+    WorkerPlaces places,
+    ResultWorkers results,
+    TopReports reports,
+    UpgradeHold hold,
+    ControllerOptions options
+)
 {
     // The aggregator's report may arrive after its agent's "done", because they have different topics.
     private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
@@ -81,19 +87,23 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));
 
     /// <summary>Ends the job if it was stopped, has passed its deadline, cannot succeed, or is done.</summary>
-    public void Judge(FleetView fleet, Moment now, Effects effects, bool isCheckpointArriving)
+    public void Judge(Moment now, Effects effects, bool isCheckpointArriving)
     {
         var terms = Reading.FleetSettings;
         if (record.Wish is DesiredState.Stop or DesiredState.Delete)
         {
             End(JobPhase.Stopped, "on demand", now);
         }
-        else if (IsPast(terms.Deadline, now, effects))
+        else if (IsPast(record.Submitted + terms.Deadline, now, effects))
         {
             var reason = $"its deadline of {terms.Deadline:g} has passed; its last checkpoint is kept";
             End(JobPhase.Stopped, string.Join("; ", RunNotes.Doubts(record, isCompleted: false).Prepend(reason)), now);
         }
-        else if (record.Document is null && IsPast(terms.Patience, now, effects))
+        else if (hold.IsOn)
+        {
+            _doneSince = null;
+        }
+        else if (record.Document is null && IsPast(hold.PatienceSince + terms.Patience, now, effects))
         {
             End(JobPhase.Refused, record.Reason ?? "no agent was online to run it", now);
         }
@@ -104,30 +114,29 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         else if (
             record is { HasLearned: false, Document: not null }
             && (HasNoPlacedLearner || Tops.Any(top => top.Agent is null))
-            && IsPast(terms.Patience, now, effects)
+            && IsPast(hold.PatienceSince + terms.Patience, now, effects)
         )
         {
             End(JobPhase.Failed, JobReasons.WithUnplaced($"nothing was learned within fleet.patience ({terms.Patience:g})", record), now);
         }
         else if (!isCheckpointArriving)
         {
-            JudgeDone(fleet, now, effects);
+            JudgeDone(now, effects);
         }
     }
 
-    private bool IsPast(TimeSpan? limit, Moment now, Effects effects)
+    private static bool IsPast(DateTimeOffset? limit, Moment now, Effects effects)
     {
-        if (limit is not { } span)
+        if (limit is not { } end)
         {
             return false;
         }
 
-        effects.Due(record.Submitted + span - now.World);
-        return record.Submitted + span <= now.World;
+        effects.Due(end - now.World);
+        return end <= now.World;
     }
 
-    // Prefers the aggregator's own doubts about its model. Uses the scores if the aggregator is of an earlier release or its report is
-    // lost.
+    // Prefers the aggregator's own doubts about its model. Uses the scores if its report is lost.
     private IReadOnlyList<string> Doubts() =>
         Reasons("completed") is [_, ..] reasons ? reasons
         : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []
@@ -154,7 +163,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         && (worker.MissingWhy == "refused" || (worker.MissingWhy == "failed" && worker.Failures > Reading.FleetSettings.Retries))
         && Reading.HasSites;
 
-    private void JudgeDone(FleetView fleet, Moment now, Effects effects)
+    private void JudgeDone(Moment now, Effects effects)
     {
         var isFetching = Fetch(now, effects);
         if (!IsDone())
@@ -184,9 +193,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
             var outcome = DoneSite.In(record, Reading.Job).Any(static site => site.Result is not null)
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
-            var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet) ?? ModelFileJobs.DoubtOfStart(record.Start, Tops, fleet);
             var late = LoopGrace is null ? null : $"{Running?.Id} had not ended {grace:g} after the job, so a loop may lack the result";
-            string?[] parts = [outcome, older, late, .. results.LeftGroups(), .. RunNotes.Doubts(record), .. Doubts()];
+            string?[] parts = [outcome, late, .. results.LeftGroups(), .. RunNotes.Doubts(record), .. Doubts()];
             var reason = string.Join("; ", parts.OfType<string>());
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }

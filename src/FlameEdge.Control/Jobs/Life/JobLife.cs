@@ -21,6 +21,7 @@ internal sealed class JobLife
     private readonly WorkerRetries _retries;
     private readonly DrainedWorkers _drained;
     private readonly TopReports _reports;
+    private readonly UpgradeHold _hold;
     private bool _hasNewRounds;
 
     public JobLife(JobRecord record, ControllerOptions options)
@@ -28,14 +29,15 @@ internal sealed class JobLife
         Record = record;
         var patterns = JobText.Patterns(record.Text);
         _places = new(record, new(record, patterns), _events);
+        _hold = new(record);
         _drained = new(record, _places, _events);
         _retries = new(record, _places, _events, options.RetryAfter);
         Members = new(record, patterns, _places, _events);
         Results = new(record, _places);
         _reports = new(record, _places, Results);
-        Ending = new(record, _places, Results, _reports, options);
-        Tasks = new(record, _places, Ending, options);
-        Progress = new(record, _places, Members, Ending, options);
+        Ending = new(record, _places, Results, _reports, _hold, options);
+        Tasks = new(record, _places, Ending, _hold, options);
+        Progress = new(record, _places, Members, Ending, _hold, options);
     }
 
     public JobRecord Record { get; }
@@ -178,14 +180,21 @@ internal sealed class JobLife
         if (!IsOver)
         {
             Members.Follow(fleet);
+            _hold.Follow(fleet, now);
             MissingWorkers.Note(Record, fleet, now);
             _retries.NoteMissing(Reading, now);
             ReadWorkerReports(fleet, now);
-            Ending.Judge(fleet, now, effects, IsCheckpointArriving);
+            Ending.Judge(now, effects, IsCheckpointArriving);
         }
 
         Progress.IsMakingModel = models.Step(this, now, effects);
-        if (!IsOver && Job is { } job)
+        if (!IsOver && _hold.IsOn && Job is { } held)
+        {
+            // Only an operator moves a worker of such a job.
+            _drained.Move(held, fleet, load, now);
+            WriteDocument(effects);
+        }
+        else if (!IsOver && Job is { } job)
         {
             if (_hasNewRounds)
             {
@@ -240,6 +249,11 @@ internal sealed class JobLife
                 {
                     result.Run.NoteLast(last, id => IsOnline(id, fleet));
                 }
+            }
+
+            if (_hold.IsOn)
+            {
+                continue; // The other release may be the cause of a failure or a refusal.
             }
 
             if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now) && !IsOver)

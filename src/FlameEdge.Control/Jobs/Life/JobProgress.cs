@@ -7,7 +7,14 @@ using FlameEdge.Control.Jobs.Repeating;
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>The phase and the reason that a job shows to operators.</summary>
-internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMembers members, JobEnding ending, ControllerOptions options)
+internal sealed class JobProgress(
+    JobRecord record,
+    WorkerPlaces places,
+    JobMembers members,
+    JobEnding ending,
+    UpgradeHold hold,
+    ControllerOptions options
+)
 {
     private const string Unconfirmed =
         "the task is not confirmed, and the controller repeats it. If this lasts, check the gateway's log, its rights and any bridge";
@@ -19,9 +26,6 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
 
     /// <summary>True while a new version has no name. Scripts that wait for the job's end then wait for that too.</summary>
     public bool IsMakingModel { get; set; }
-
-    /// <inheritdoc cref="JobStatus.OlderMonitors"/>
-    public IReadOnlyList<string>? OlderMonitors { get; set; }
 
     /// <summary>The number of connected gateways that use each version, by its name.</summary>
     public IReadOnlyDictionary<string, int>? Gateways { get; set; }
@@ -41,18 +45,19 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         _unconfirmed = record.Outcome is null || record.Phase == JobPhase.Stopping ? UnconfirmedTasks(fleet) : null;
         if (record.Outcome is null)
         {
-            record.Reason = (places.Reading, members.Warning) switch
-            {
-                ({ LacksData: true }, { } warning) => warning,
-                ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
-                var (reading, warning) => reading.Fault
-                    ?? Obstacle
-                    ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
-                    ?? AwaitedModel()
-                    ?? WorkerReasons()
-                    ?? warning
-                    ?? RunNotes.Doubts(record, isCompleted: false).LastOrDefault(),
-            };
+            record.Reason = hold.Reason
+                ?? (places.Reading, members.Warning) switch
+                {
+                    ({ LacksData: true }, { } warning) => warning,
+                    ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
+                    var (reading, warning) => reading.Fault
+                        ?? Obstacle
+                        ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
+                        ?? AwaitedModel()
+                        ?? WorkerReasons()
+                        ?? warning
+                        ?? RunNotes.Doubts(record, isCompleted: false).LastOrDefault(),
+                };
         }
         else if (now.World - record.OverSince < options.StopGrace)
         {
@@ -74,7 +79,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             { Outcome: { } outcome } => outcome,
             { Wish: DesiredState.Pause } => JobPhase.Paused,
             { Document: null } => JobPhase.Waiting,
-            _ when isShort => JobPhase.Waiting,
+            _ when isShort || hold.IsOn => JobPhase.Waiting,
             { HasRun: true } => JobPhase.Running,
             _ => JobPhase.Deploying,
         };

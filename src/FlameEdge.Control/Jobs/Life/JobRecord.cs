@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Keeping;
 using FlameEdge.Control.Jobs.Members;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Privacy;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Requests;
@@ -62,7 +61,7 @@ internal sealed class JobRecord
     /// </summary>
     public bool IsByDevice { get; set; }
 
-    /// <summary>True if only agents that support <see cref="WholeFiles"/> train the model file. Decided when the job is accepted.</summary>
+    /// <summary>False for a stored run that learns only the tensors that versions up to 3d9c7400 found in an ONNX file.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LearnsWholeFile { get; set; }
 
@@ -70,9 +69,9 @@ internal sealed class JobRecord
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long ModelFileBytes { get; set; }
 
-    /// <summary>What placement needs to know of the job's model file.</summary>
-    [JsonIgnore]
-    public ModelFile ModelFile => new(LearnsWholeFile, ModelFileBytes);
+    /// <summary>When the run last waited for an upgrade; the highest value while it waits, and null if it never has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public DateTimeOffset? HeldUntil { get; set; }
 
     /// <summary>The datasets on board that match the job's patterns, if they are identified by name alone.</summary>
     public List<DatasetOnBoard> OnBoard { get; set; } = [];

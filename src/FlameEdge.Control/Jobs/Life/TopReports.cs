@@ -22,9 +22,8 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
 
     public void Take(string agent, TopAggregatorReport report)
     {
-        // Agents up to 3bb77835 do not name the worker, so their report counts for all their top workers.
         var tops = record.Workers.FindAll(worker =>
-            worker.Agent == agent && places.Reading.IsTop(worker) && worker.Phase is not null && (report.Worker ?? worker.Id) == worker.Id
+            worker.Agent == agent && places.Reading.IsTop(worker) && worker.Phase is not null && report.Worker == worker.Id
         );
         if (tops.TrueForAll(results.HasBegunAfterEnd))
         {

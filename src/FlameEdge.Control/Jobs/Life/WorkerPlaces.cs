@@ -51,7 +51,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             }
 
             Unload(load, worker);
-            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFileBytes);
             if (choice.IsGroupAway && worker.Dataset is null)
             {
                 // It would have no work elsewhere, and would stay there after its group is back.
@@ -123,7 +123,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         // Workers with data are placed first, because the others can run anywhere.
         foreach (var worker in record.Workers.Where(worker => worker.Agent is null).OrderBy(worker => worker.Dataset is null))
         {
-            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFileBytes);
             worker.Why = choice.Why;
             if (choice.Agent is { } agent)
             {

@@ -92,7 +92,7 @@ internal sealed class FleetListener
     }
 
     private static bool MayHaveMonitor(SeenAgent agent) =>
-        agent.Birth is { Uses: not null } or { Supports.Count: > 0, Telemetry.Count: > 0 } or { TelemetrySummary: not null };
+        agent.Birth is { Uses: not null } or { Telemetry.Count: > 0 } or { TelemetrySummary: not null };
 
     private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) =>
         notice.Topic switch

@@ -258,7 +258,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         if (core.Epoch == 0 || task.Epoch < core.Epoch)
         {
             agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job))];
-            agent.HasTask = true;
+            agent.FormerProtocol = task.Protocol;
             agent.FormerTask = task;
             if (agent.SentTask is not null)
             {

@@ -41,46 +41,26 @@ internal static class BoardMembers
     )
     {
         var known = joined.Select(dataset => (dataset.Agent, dataset.Name)).ToHashSet();
-        List<string> leftOut = [];
         List<(string Label, string Agent)> unlabelled = [];
         var found = agents
             .SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
             .Where(entry => !known.Contains((entry.Birth.Agent, entry.Dataset.Name)) && IsWanted(entry.Dataset.Name, patterns));
 
-        // Agents of the first release come first, because they need the dataset's unchanged name.
-        foreach (
-            var (birth, dataset) in found
-                .OrderBy(static entry => entry.Birth.Supports.Contains(DatasetNames.Support))
-                .ThenBy(static entry => entry.Birth.Agent, StringComparer.Ordinal)
-        )
+        foreach (var (birth, dataset) in found.OrderBy(static entry => entry.Birth.Agent, StringComparer.Ordinal))
         {
             JoinedDataset next = new(dataset.Name, dataset.Name, birth.Agent, labels.Inherit(dataset.Labels, birth));
             if (labels.LackOf(next) is { } label)
             {
                 unlabelled.Add((label, birth.Agent));
             }
-            else if (names.For(dataset.Name, birth) is { } id)
-            {
-                joined.Add(next with { Id = id });
-            }
             else
             {
-                leftOut.Add(birth.Agent);
+                joined.Add(next with { Id = names.For(dataset.Name, birth.Agent) });
             }
         }
 
-        return (joined, GroupLabels.Advice(unlabelled) ?? Warning(leftOut));
+        return (joined, GroupLabels.Advice(unlabelled));
     }
-
-    private static string? Warning(List<string> leftOut) =>
-        leftOut switch
-        {
-            [] => null,
-            [var one] => $"{one} runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
-            [var first, ..] =>
-                $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: "
-                    + "update them, or rename the datasets",
-        };
 
     private static bool IsWanted(string dataset, IReadOnlyList<string> patterns) =>
         SafeName.IsSafe(dataset) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset));

@@ -51,13 +51,13 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
     }
 
     /// <summary>The best agent for one more worker of <paramref name="job"/>, or why there is none.</summary>
-    public PlacementChoice Choose(string job, JobSpec spec, WorkerRecord worker, ModelFile file = default)
+    public PlacementChoice Choose(string job, JobSpec spec, WorkerRecord worker, long modelFileBytes = 0)
     {
         if (_placing is not var (placed, placer) || placed != job || !ReferenceEquals(placer.Job, spec))
         {
             // A candidate always has a birth message.
             var births = fleet.Agents.Where(static agent => agent.IsCandidate).Select(static agent => agent.Birth!);
-            placer = new(spec, births.Select(birth => WithLoad(new(birth), job))) { ModelFile = file };
+            placer = new(spec, births.Select(birth => WithLoad(new(birth), job))) { ModelFileBytes = modelFileBytes };
             _placing = (job, placer);
         }
 

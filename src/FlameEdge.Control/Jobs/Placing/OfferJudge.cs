@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Placing;
 
@@ -7,9 +8,6 @@ namespace FlameEdge.Control.Jobs.Placing;
 /// <param name="TaskBytes">The bytes that the worker adds to the agent's task.</param>
 internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 {
-    /// <summary>A further word that the agent must list under <c>supports</c>; null for none.</summary>
-    public string? Wanted { get; init; }
-
     /// <summary>One sentence for each need that the agent does not meet. More load never removes one.</summary>
     public List<string> Shortfalls(PlacementOffer offer)
     {
@@ -19,6 +17,11 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
         }
 
         var birth = offer.Birth;
+        if (birth.Protocol != Protocol.Number)
+        {
+            return [$"upgrade {Protocol.OlderOf("the agent", birth.Protocol, "the controller")}: different releases do not train together"];
+        }
+
         var limits = offer.Birth.Limits;
         var left = limits with
         {
@@ -29,12 +32,6 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
         if (limits.Workers <= offer.Workers)
         {
             found.Add($"workers: has {offer.Workers}, at most {limits.Workers}");
-        }
-
-        foreach (var support in Needs.Supports.Append(Wanted).OfType<string>().Except(birth.Supports, StringComparer.Ordinal))
-        {
-            var known = birth.Supports.Count > 0 ? string.Join(" and ", birth.Supports) : "nothing";
-            found.Add($"upgrade the agent: supports: needs {support}, has {known}");
         }
 
         if (!offer.HasRoom || offer.TaskBytesLeft < TaskBytes)

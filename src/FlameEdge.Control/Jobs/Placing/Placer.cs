@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;
@@ -31,18 +30,15 @@ internal sealed class Placer
 
     public JobSpec Job { get; }
 
-    /// <inheritdoc cref="JobRecord.ModelFile"/>
-    public ModelFile ModelFile { get; init; }
+    /// <inheritdoc cref="JobRecord.ModelFileBytes"/>
+    public long ModelFileBytes { get; init; }
 
     private IEnumerable<int> All => Enumerable.Range(0, _offers.Length);
 
     public RoleNeeds NeedsOf(RoleName role) =>
         _needs.TryGetValue(role, out var needs)
             ? needs
-            : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role), ModelFile)
-            {
-                HasCameras = PictureJobs.HasCameras(Job, _offers.Select(static offer => offer.Birth)),
-            };
+            : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role), ModelFileBytes);
 
     /// <summary>Updates the offer of an agent whose load has grown. The load must not fall.</summary>
     public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)
@@ -61,19 +57,6 @@ internal sealed class Placer
     {
         refused ??= ReadOnlyDictionary<string, string>.Empty;
         var judge = new OfferJudge(NeedsOf(worker.Role), taskBytes);
-        if (
-            ModelFileJobs.Prefer(Job, worker)
-            && ChooseBy(judge with { Wanted = DescribedFile.Support }, worker, refused) is { Agent: not null } newer
-        )
-        {
-            return newer;
-        }
-
-        return ChooseBy(judge, worker, refused);
-    }
-
-    private PlacementChoice ChooseBy(OfferJudge judge, WorkerPlan worker, IReadOnlyDictionary<string, string> refused)
-    {
         if (Placement.DataOf(Job, worker) is not { } id)
         {
             return InGroup(worker, judge, refused);

@@ -47,7 +47,6 @@ internal static class JobNotes
             MissingCount =
                 !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
             Sites = DoneSite.In(record, life.Job).Take(MaxSites).ToList() is [_, ..] sites ? sites : null,
-            OlderMonitors = life.Progress.OlderMonitors,
             Controller = controller,
             Epoch = epoch,
             Request = record.Request,

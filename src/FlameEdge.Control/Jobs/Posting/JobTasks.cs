@@ -3,12 +3,11 @@ using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Slices;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Control.Jobs.Posting;
 
 /// <summary>A job's part of the agents' tasks.</summary>
-internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding ending, ControllerOptions options)
+internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding ending, UpgradeHold hold, ControllerOptions options)
 {
     /// <summary>The slices of the job's newest document, if it has any.</summary>
     public JobSlices? Slices { get; set; }
@@ -26,10 +25,6 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             return [];
         }
 
-        // Workers of a job that names its features and classes send no reports, so only the controller sees an older agent.
-        var hasOlderAgent = record.Workers.Any(worker =>
-            worker.Agent is { } agent && fleet.Find(agent)?.Birth?.Supports.Contains(DataRules.Support) == false
-        );
         return record
             .Workers.Where(worker => worker is { Agent: not null, Attempt: > 0 })
             .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
@@ -37,7 +32,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             .Concat(Keepers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
             .Select(group => (Agent: group.Key, Workers: group.OfType<WorkerRecord>().ToList()))
-            .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, DocumentOf(part.Agent), desired, hasOlderAgent)));
+            .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, DocumentOf(part.Agent), desired)));
 
         string DocumentOf(string agent) => Slices?.HashFor(agent, fleet.Find(agent)?.Birth) ?? document;
     }
@@ -61,17 +56,16 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         );
 
     // If the agent's part is unchanged, the same object is returned. This avoids serializing the task to compare it.
-    private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
+    private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired) =>
         agent?.SentTask?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
         && (known.Generation, known.Document, known.Desired) == (record.Generation, document, desired)
-        && known.HasCurrentRules == !hasOlderAgent
         && known.Submission == record.Submission
         && known.LeaseSeconds.Equals(places.Reading.FleetSettings.Lease.TotalSeconds)
         && Lists(known, workers)
             ? known
-            : TaskOf(workers, document, desired, hasOlderAgent);
+            : TaskOf(workers, document, desired);
 
-    private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent)
+    private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired)
     {
         var attempts = workers.ToDictionary(worker => worker.Id, worker => worker.Attempt, StringComparer.Ordinal);
         var checkpoints = workers
@@ -88,7 +82,6 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             Workers = new SortedDictionary<string, int>(attempts, StringComparer.Ordinal),
             Leased = [.. leased.Order(StringComparer.Ordinal)],
             Checkpoints = checkpoints.Count > 0 ? checkpoints : null,
-            HasCurrentRules = !hasOlderAgent,
             LearnsWholeFile = record.LearnsWholeFile,
             Submission = record.Submission,
         };
@@ -98,7 +91,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     private DesiredWork? Desired(FleetView fleet, Moment now) =>
         record.Outcome switch
         {
-            null => record.Wish == DesiredState.Pause ? DesiredWork.Pause : DesiredWork.Run,
+            null => record.Wish == DesiredState.Pause || hold.IsOn ? DesiredWork.Pause : DesiredWork.Run,
             JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
             JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
             _ => null,

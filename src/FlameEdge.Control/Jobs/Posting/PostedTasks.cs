@@ -3,6 +3,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Posting;
 
@@ -29,6 +30,13 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         foreach (var agent in core.Fleet.Agents)
         {
             var task = TaskOf(agent, wanted[agent.Name], removals[agent.Name]);
+
+            // Releases up to 47035ed8 delete their jobs and privacy ledgers when they get an empty task.
+            if (agent.IsOfOtherRelease && task.Jobs.Count == 0)
+            {
+                continue;
+            }
+
             if (agent.SentTask is { } last ? IsSame(last, task) : !NeedsFirst(agent, task))
             {
                 continue;
@@ -67,12 +75,21 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         {
             Epoch = core.Epoch,
             Controller = controller,
+            Protocol = Protocol.Number,
             Revision = 0,
             Jobs = jobs,
             IsDraining = agent.IsDraining,
             Remove = removals.Take(isRetired ? int.MaxValue : MaxRemovals).ToList() is { Count: > 0 } folders ? folders : null,
         };
-        return core.Offers.AddTo(task, agent);
+
+        // Without an offer, monitors keep the models that they have. The folders are removed after the upgrade.
+        return agent.IsOfOtherRelease
+            ? task with
+            {
+                Jobs = jobs.ConvertAll(static job => job with { Desired = DesiredWork.Pause }),
+                Remove = null,
+            }
+            : core.Offers.AddTo(task, agent);
     }
 
     // A worker is also done when its job has failed, so only the controller knows. An agent that is away may skip tasks.
@@ -95,10 +112,11 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
             ? record.Outcome == JobPhase.Completed
             : core.Removals.Runs.Exists(ended => ended.IsCompleted && ended.Name == $"{run}");
 
-    // An empty task makes a released agent delete all its jobs. So it goes only to an agent whose work this controller knows.
+    // An empty task stops all jobs of an agent. So it goes only to an agent whose work this controller knows.
     private bool NeedsFirst(SeenAgent agent, AgentTask task) =>
         task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null, Withdrawn: null or [] }
         || agent.Lag is { NeedsTask: true, TakesEmptyTask: true }
+        || agent is { Birth: not null, FormerProtocol: not (null or Protocol.Number) }
         || (agent.Birth is not null && (agent.Foreign.Count > 0 || (agent.State is { Incarnation: > 0 } state && Knows(state))));
 
     private bool Knows(AgentState state) =>

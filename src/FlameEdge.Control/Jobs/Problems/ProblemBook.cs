@@ -69,6 +69,7 @@ internal sealed class ProblemBook(ControllerCore core)
         {
             { Kind: ProblemKinds.Lost, Agent: { } agent } => AgentProblems.EndingOf(core, agent),
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) ?? JobProblems.Recovery,
+            { Kind: ProblemKinds.Upgrade } => UpgradeProblems.Ending,
             _ => ModelProblemSource.EndingOf(core, problem),
         };
 
@@ -90,7 +91,11 @@ internal sealed class ProblemBook(ControllerCore core)
     private List<FleetProblem> FindOpen(TimeSpan start, Moment now, Effects effects)
     {
         var before = Open.DistinctBy(static problem => problem.Key).ToDictionary(static problem => problem.Key);
-        var found = AgentProblems.Find(core, now, effects).Concat(JobProblems.Find(core)).Concat(ModelProblemSource.Find(core));
+        var found = AgentProblems
+            .Find(core, now, effects)
+            .Concat(UpgradeProblems.Find(core, now, effects))
+            .Concat(JobProblems.Find(core))
+            .Concat(ModelProblemSource.Find(core));
         List<FleetProblem> open = [];
         foreach (var problem in found.DistinctBy(static problem => problem.Key))
         {
@@ -115,6 +120,7 @@ internal sealed class ProblemBook(ControllerCore core)
         {
             { Kind: ProblemKinds.Lost, Agent: { } agent } => AgentProblems.EndingOf(core, agent) is null,
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) is null,
+            { Kind: ProblemKinds.Upgrade, Agent: { } name } => UpgradeProblems.IsUncertain(core, name, now.Own - start, effects),
             _ => ModelProblemSource.IsUncertain(core, problem, start, now, effects),
         };
 

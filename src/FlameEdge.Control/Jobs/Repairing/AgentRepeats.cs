@@ -83,10 +83,9 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
         || agent.Lag.ShowsOlderTask
         || agent.State?.Work.Any(static work => work is { Phase: WorkPhase.Waiting, Reason: RepeatRequest.TaskReason }) == true;
 
-    // Some agents before 0.4.0 delete the folders of jobs that their task does not list. Without a birth the release is unknown, so the
-    // controller must know of no epoch that another state has used. An agent refuses the task if it follows a higher one.
-    private bool KeepsItsFolders(SeenAgent agent) =>
-        agent.Birth is { } birth ? birth.AliveSession is not null : Core.Claims.Others.Count == 0;
+    // An old agent deletes the jobs that its task does not list. Without a birth the release is unknown, so the controller must have
+    // placed all of the fleet's jobs itself: it must know of no epoch that another state has used.
+    private bool KeepsItsFolders(SeenAgent agent) => agent.Birth is null ? Core.Claims.Others.Count == 0 : !agent.IsOfOtherRelease;
 
     private void FollowTask(SeenAgent agent, TimeSpan now)
     {
@@ -113,7 +112,7 @@ internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
             return;
         }
 
-        // The agent is of 0.4.0, or a bridge or the access rights have stopped the first request. It needs a task that can be repeated.
+        // A bridge or the access rights have stopped the first request. The agent needs a task that can be repeated.
         if (pace.Count > 1)
         {
             MissingWills.TakeBack(agent, posts);

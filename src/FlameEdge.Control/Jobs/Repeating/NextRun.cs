@@ -82,7 +82,7 @@ internal static class NextRun
     public static string OriginOf(JobRecord record) => HashOfOrigin(record.Text, record.Files);
 
     /// <summary>
-    /// Removes the keys that only controllers need from a job's text, because agents of the first release reject unknown keys.
+    /// Removes the keys that only controllers need from a job's text. The hashes of stored documents depend on that.
     /// </summary>
     public static JsonElement TextForAgents(JsonElement text) =>
         JsonObject.Create(text) is { } job && job["fleet"] is JsonObject fleet && (fleet.Remove(Repeat) | fleet.Remove("canary"))
@@ -114,7 +114,7 @@ internal static class NextRun
             : null;
         if (obstacle is null && version.Source is { IsGiven: false } source)
         {
-            record.Start = new(source.Checkpoint, name, version.Score, source.Optimizer != JobText.OptimizerOf(record.Text));
+            record.Start = new(source.Checkpoint, name, version.Score);
         }
 
         record.StartNote =

@@ -3,7 +3,6 @@ using System.Text;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
@@ -97,15 +96,9 @@ internal sealed class JobRequests(
     {
         if (_awaited.Remove(submission.Job, out var latest) && fault is null)
         {
-            var isExamined = WholeFiles.FileOf(latest.Wish) == WholeFiles.FileOf(submission.Wish);
+            var isExamined = latest.ModelFile == submission.ModelFile;
             Accept(
-                isExamined
-                    ? latest with
-                    {
-                        NeedsWholeFile = submission.NeedsWholeFile,
-                        ModelFileBytes = submission.ModelFileBytes,
-                    }
-                    : latest,
+                isExamined ? latest with { ModelFileBytes = submission.ModelFileBytes } : latest,
                 jobs.GetValueOrDefault(latest.Job),
                 now
             );
@@ -220,7 +213,7 @@ internal sealed class JobRequests(
             Files = files.ToDictionary(StringComparer.Ordinal),
             Submitted = now.World,
             IsByDevice = true,
-            LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
+            LearnsWholeFile = true,
             ModelFileBytes = submission.ModelFileBytes,
             Serial = 1,
         };

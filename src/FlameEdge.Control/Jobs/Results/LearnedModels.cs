@@ -22,7 +22,6 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
             VersionChanges.Add(life, now.World);
         }
 
-        life.Progress.OlderMonitors = offers.OlderMonitors(record);
         var isMaking = false;
         foreach (var result in record.Results)
         {

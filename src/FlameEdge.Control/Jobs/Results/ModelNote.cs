@@ -6,7 +6,7 @@ namespace FlameEdge.Control.Jobs.Results;
 /// <param name="Model">The model in use, such as <c>machines@3fa1c0de</c>. Without one, the name in the monitor's settings.</param>
 /// <param name="Trial">A newer model on trial.</param>
 /// <param name="Refused">Why a model cannot be used. The text names the model.</param>
-/// <param name="Verdicts">The monitor's votes; null from agents up to 0.4.0.</param>
+/// <param name="Verdicts">The monitor's votes.</param>
 internal sealed record ModelNote(string? Model, ModelNoteTrial? Trial, string? Refused, IReadOnlyList<ModelNoteVerdict?>? Verdicts)
 {
     private const string FailedTrial = " was tried and is not used: ";
@@ -24,14 +24,14 @@ internal sealed record ModelNote(string? Model, ModelNoteTrial? Trial, string? R
             ? LearnedModelName.Of(name.Job, version)
             : null;
 
-    /// <summary>True if the monitor has voted for this version. Up to 0.4.0, to use a version is the vote.</summary>
-    public bool Accepts(string version) => Verdicts is null ? Used() == version : VerdictOn(version)?.Accepts == true;
+    /// <summary>True if the monitor has voted for this version.</summary>
+    public bool Accepts(string version) => VerdictOn(version)?.Accepts == true;
 
     /// <summary>Why the monitor has voted against this version; null if it has not.</summary>
     public string? Objection(string version) =>
         Used() == version ? null
         : VerdictOn(version) is { Accepts: false } verdict ? $"{version}{FailedTrial}{verdict.Why ?? "the monitor's log has the reason"}"
-        : (Verdicts is null ? Refused : Fault()) is { } why && why.Contains(version, StringComparison.Ordinal) ? why
+        : Fault() is { } why && why.Contains(version, StringComparison.Ordinal) ? why
         : null;
 
     private ModelNoteVerdict? VerdictOn(string version) => Verdicts?.FirstOrDefault(verdict => verdict?.Model == version);

@@ -1,7 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -12,8 +11,6 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
 {
     /// <summary>A full task still has room for these withdrawn versions of each model.</summary>
     public const int MinWithdrawn = 4;
-
-    private const int MaxNamed = 3;
 
     /// <summary>The agents that use each job's models.</summary>
     public ILookup<string, string> Users() =>
@@ -48,21 +45,6 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
     /// <summary>True if an agent follows a job whose versions for it were all withdrawn or refused.</summary>
     public bool HasNoneLeft(SeenAgent agent, string job) =>
         NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [{ Newest: null }];
-
-    /// <summary>After a revert, the agents whose monitors return at once only to their own previous model; null for none.</summary>
-    public IReadOnlyList<string>? OlderMonitors(JobRecord record)
-    {
-        if (!record.Results.Exists(static result => result.Versions is [{ State: VersionState.Withdrawn }, ..]))
-        {
-            return null;
-        }
-
-        var older = Uses()
-            .Where(use =>
-                use.Name == new LearnedModelName(record.Job) && use.Agent.Birth?.Supports.Contains(DescribedFile.Support) == false
-            );
-        return older.Select(static use => use.Agent.Name).Take(MaxNamed).ToList() is [_, ..] names ? names : null;
-    }
 
     /// <summary>Adds the agent's models to its task, and the versions that it must leave at once.</summary>
     public AgentTask AddTo(AgentTask task, SeenAgent agent)

@@ -105,7 +105,7 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
     private HashSet<string> Count(FleetTrial trial, string job, string tried, bool needsVote)
     {
         var idle = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var agent in trial.Agents)
+        foreach (var agent in trial.Agents.Where(agent => fleet.Find(agent)?.IsOfOtherRelease != true))
         {
             var notes = reports.On(agent, job);
             var trying = notes.Select(static note => note.Trial).OfType<ModelNoteTrial>().Where(one => one.Model == tried).ToList();
@@ -134,7 +134,7 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
         return idle;
 
         // The monitors of a gateway end their trials one after another.
-        bool StillTries(ModelNote note) => note is { Verdicts: not null, Trial: { Waiting: null } open } && open.Model == tried;
+        bool StillTries(ModelNote note) => note is { Trial: { Waiting: null } open } && open.Model == tried;
 
         bool CannotCompare(ModelNote note) =>
             note.Used() == tried || note.Fault() is not null || (note.Trial is { Waiting: not null } waiting && waiting.Model == tried);
@@ -145,7 +145,10 @@ internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, MonitorRe
     {
         var known = users.ToHashSet(StringComparer.Ordinal);
         trial.Agents.RemoveWhere(agent => !mayWork(agent) || (fleet.Of(agent, now.Own)?.Birth is not null && !known.Contains(agent)));
-        var free = users.Where(agent => fleet.Find(agent)?.IsUp == true).Except(trial.Agents, StringComparer.Ordinal).ToList();
+        var free = users
+            .Where(agent => fleet.Find(agent) is { IsUp: true, IsOfOtherRelease: false })
+            .Except(trial.Agents, StringComparer.Ordinal)
+            .ToList();
         var lost = trial.Agents.Where(agent => IsLost(agent, now, effects)).ToList();
         if (free.Count + trial.Agents.Count > lost.Count)
         {

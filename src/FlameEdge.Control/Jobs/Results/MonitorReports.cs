@@ -33,7 +33,6 @@ internal sealed class MonitorReports(FleetView fleet)
         (own ?? (_notes[agent] = new(StringComparer.Ordinal)))[dataset] = note;
         return known is null
             || (known with { Verdicts = note.Verdicts }) != note
-            || (known.Verdicts is null) != (note.Verdicts is null)
             || !(known.Verdicts ?? []).SequenceEqual(note.Verdicts ?? []);
     }
 

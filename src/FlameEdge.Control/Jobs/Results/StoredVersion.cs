@@ -72,13 +72,7 @@ internal sealed class StoredVersion
 /// <param name="IsGiven">True if its run has only scored a file.</param>
 internal sealed record VersionSource(string Checkpoint, string? Document, IReadOnlyList<string> Files, string? Origin, bool IsGiven = false)
 {
-    /// <summary>The optimizer whose state the checkpoint holds; null for the default.</summary>
-    public string? Optimizer { get; init; }
-
     /// <summary>A checkpoint of the present run.</summary>
     public static VersionSource Of(JobRecord record, string checkpoint) =>
-        new(checkpoint, record.Document, [.. record.Files.Values], NextRun.OriginOf(record), JobText.OnlyScores(record.Text))
-        {
-            Optimizer = JobText.OptimizerOf(record.Text),
-        };
+        new(checkpoint, record.Document, [.. record.Files.Values], NextRun.OriginOf(record), JobText.OnlyScores(record.Text));
 }

@@ -61,7 +61,7 @@ internal static class CatchUp
         SeenAgent agent,
         Dictionary<string, WorkerRecord> workers
     ) =>
-        from report in agent is { HasTask: false, Birth: not null, State: { } state } ? state.Work : []
+        from report in agent is { FormerProtocol: null, Birth: not null, State: { } state } ? state.Work : []
         where report.Job == record.Job && report.Generation == record.Generation && report.Attempt < int.MaxValue / 2
         where workers.GetValueOrDefault(report.Worker) is { Dataset: null }
         select (agent.Name, report.Worker, report.Attempt, (TaskJob?)null);

@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
@@ -24,8 +25,11 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>The other controller with the highest epoch; null if there is none.</summary>
     public ControllerBirth? Active => _births.Values.Where(static birth => birth.Standby is not true).MaxBy(static birth => birth.Epoch);
 
+    /// <summary>The standbys that get copies. One with another protocol number could lose stored models when it takes over.</summary>
+    public IEnumerable<ControllerBirth> Standbys => AllStandbys.Where(static birth => birth.Protocol == Protocol.Number);
+
     /// <summary>The standbys that have sent an echo since this controller started.</summary>
-    public IEnumerable<ControllerBirth> Standbys =>
+    public IEnumerable<ControllerBirth> AllStandbys =>
         _births.Values.Where(birth => birth.Standby is true && _echoedAt.ContainsKey(birth.Controller));
 
     /// <summary>True once a standby has announced itself, or the active controller was named for tools.</summary>

@@ -71,6 +71,11 @@ internal sealed class StandbyWait
                         + "Start or upgrade the former controller, or start this one without --standby to go on with what it has"
                 );
             }
+            else if (Others.Active is { Protocol: not Protocol.Number } other)
+            {
+                var older = Protocol.OlderOf($"'{other.Controller}'", other.Protocol, "this standby");
+                Report($"the active controller is of another release, so this standby may get no copy of its state; upgrade {older}");
+            }
             else if (Others.Active is { Copy: null } && Now - since > SeenControllers.Silence)
             {
                 Report($"'{Others.Active.Controller}' offers no copy of its state; check its log and its policy");

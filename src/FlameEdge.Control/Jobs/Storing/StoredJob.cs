@@ -89,7 +89,7 @@ internal sealed class StoredJob
             head.Text = s_noText;
         }
 
-        var json = FormerModels.AddTo(FleetJson.Write(head, ControllerJson.Default.JobRecord), record);
+        var json = FleetJson.Write(head, ControllerJson.Default.JobRecord);
         if (!json.AsSpan().SequenceEqual(_stored))
         {
             _stored = json;

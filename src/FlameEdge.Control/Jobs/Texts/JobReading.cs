@@ -12,11 +12,11 @@ internal sealed class JobReading
 {
     private readonly HashSet<RoleName> _tops = [];
     private readonly Dictionary<RoleName, RoleNeeds?> _needs = [];
-    private readonly ModelFile _modelFile;
+    private readonly long _modelFileBytes;
 
     public JobReading(JobRecord record, IReadOnlyList<string> patterns)
     {
-        _modelFile = record.ModelFile;
+        _modelFileBytes = record.ModelFileBytes;
         var problems = new SpecProblems();
         var joined = record.IsByDevice ? record.Joined : [.. record.OnBoard.Select(JoinedDataset.Of)];
         var text = GroupLabels.AddTo(record.Text, record.InheritedLabels);
@@ -81,5 +81,5 @@ internal sealed class JobReading
         _needs.TryGetValue(worker.Role, out var known) ? known : _needs[worker.Role] = NeedsOf(worker.Role);
 
     private RoleNeeds? NeedsOf(RoleName name) =>
-        Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role, _modelFile) : null;
+        Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role, _modelFileBytes) : null;
 }

@@ -52,10 +52,6 @@ internal static class JobText
     /// <summary>The model's kind in lower case; null if the job names none.</summary>
     public static string? KindOfModel(JsonElement text) => ValueOf(text, "model", "kind")?.ToLowerInvariant();
 
-    /// <summary>The optimizer's kind; null if the job names none.</summary>
-    public static string? OptimizerOf(JsonElement text) =>
-        ValueOf(text, "optimizer", "kind") ?? (JsonObject.Create(text)?["optimizer"] as JsonValue)?.ToString();
-
     /// <summary>The value of a key in a section; null if either is missing.</summary>
     public static string? ValueOf(JsonElement text, string section, string key) =>
         (JsonObject.Create(text)?[section] as JsonObject)?[key]?.ToString();
@@ -84,8 +80,8 @@ internal static class JobText
         var names = new DatasetNames(OwnDatasets(text));
         var joined = known
             .Concat(examples)
-            .Select(dataset => new JoinedDataset(names.For(dataset.Name, "device", canChange: true)!, dataset.Name, null, dataset.Labels))
-            .ToList(); // A name that may be changed is never null.
+            .Select(dataset => new JoinedDataset(names.For(dataset.Name, "device"), dataset.Name, null, dataset.Labels))
+            .ToList();
 
         // The reader itself takes a name in a group for an agent that will join.
         var isAsWritten = patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) || agents.Names.Any();

@@ -34,14 +34,13 @@ internal sealed partial class AgentJob : IAsyncDisposable
     private WorkOrder _known = new() { Desired = DesiredWork.Run, Trouble = "fetching the job's text" };
 
     /// <param name="key">The job and its submission.</param>
-    /// <param name="job">The job's entry in the task.</param>
-    /// <param name="controller">The controller that sent the task.</param>
+    /// <param name="entry">The job's entry in the task.</param>
     /// <param name="before">Must complete first, because an earlier submission uses the same names on the channels.</param>
-    public AgentJob(AgentCore core, JobKey key, TaskJob job, AgentId controller, Task before)
+    public AgentJob(AgentCore core, JobKey key, TaskEntry entry, Task before)
     {
         _core = core;
         Key = key;
-        _entry = new TaskEntry(job, controller);
+        _entry = entry;
         _logger = core.Setup.Loggers.CreateLogger<AgentJob>();
         Warnings = new(_logger);
         _running = RunAsync(before);
@@ -75,17 +74,17 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _entry.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
 
     /// <summary>Applies the job's entry from a new task.</summary>
-    public void Set(TaskJob job, AgentId controller)
+    public void Set(TaskEntry entry)
     {
         lock (_gate)
         {
-            if (_entry.Job.Document != job.Document || _entry.Controller != controller)
+            if (_entry.Job.Document != entry.Job.Document || _entry.Controller != entry.Controller)
             {
                 _fetching.Cancel();
                 _fetching = new CancellationTokenSource();
             }
 
-            _entry = new TaskEntry(job, controller);
+            _entry = entry;
         }
 
         _pulse.Send();
@@ -173,11 +172,15 @@ internal sealed partial class AgentJob : IAsyncDisposable
     // True if nothing is missing.
     private async Task<bool> StepAsync()
     {
-        var (task, controller) = _entry;
+        var entry = _entry;
+        var task = entry.Job;
         try
         {
             _state ??= _core.Setup.Folders.Open(Key);
-            await ReadAsync(task, controller);
+            if (entry.Mismatch is null)
+            {
+                await ReadAsync(entry);
+            }
         }
         catch (Exception exception) when (exception is ChannelException or StateException or IOException or UnauthorizedAccessException)
         {
@@ -196,7 +199,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
         if (_state is not null)
         {
-            await AlignAsync(task);
+            await AlignAsync(entry);
             if (_read is not null && _hasTop && _isTopElsewhere)
             {
                 // The aggregator has moved, so its retained messages from this agent are out of date.
@@ -209,11 +212,12 @@ internal sealed partial class AgentJob : IAsyncDisposable
             }
         }
 
-        return _state is not null && _read == task.Document;
+        return _state is not null && (_read == task.Document || entry.Mismatch is not null);
     }
 
-    private async Task ReadAsync(TaskJob task, AgentId controller)
+    private async Task ReadAsync(TaskEntry entry)
     {
+        var (task, controller, _) = entry;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token, FetchToken());
         if (_content is { } open && open.Controller != controller)
         {
@@ -238,7 +242,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
         if (_known.Plan is null)
         {
-            await AlignAsync(task); // The workers are already reported while the text is being fetched.
+            await AlignAsync(entry); // The workers are already reported while the text is being fetched.
         }
 
         var (document, slice, files) = await _content.DocumentAsync(Key, task.Document, either.Token);
@@ -254,8 +258,9 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _isTopElsewhere = !plan.Workers.Any(worker => worker.RunsOn == _core.Agent && plan.IsTop(worker));
     }
 
-    private async Task AlignAsync(TaskJob task)
+    private async Task AlignAsync(TaskEntry entry)
     {
+        var task = entry.Job;
         List<AgentWorker> gone;
         lock (_gate)
         {
@@ -281,7 +286,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
                 {
                     Desired = task.Desired,
                     Checkpoint = task.Checkpoints?.GetValueOrDefault(name),
-                    HasFormerRules = !task.HasCurrentRules,
+                    Mismatch = entry.Mismatch,
                     HasFormerTensors = !task.LearnsWholeFile,
                     Submission = task.Submission,
                 };
@@ -366,5 +371,6 @@ internal sealed partial class AgentJob : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Error, Message = "Starting the workers of job {Job} has failed; the agent tries again")]
     private partial void LogFailed(string job, Exception error);
 
-    private sealed record TaskEntry(TaskJob Job, AgentId Controller);
+    /// <summary>A job's entry in a task, the controller that sent it, and why its workers must wait.</summary>
+    internal sealed record TaskEntry(TaskJob Job, AgentId Controller, string? Mismatch);
 }

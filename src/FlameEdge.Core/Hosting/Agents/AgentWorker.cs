@@ -400,7 +400,6 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Observer = watch.Observer,
             Compute = _core.Compute,
             IncarnationFloor = (long)Attempt << 32,
-            HasFormerRules = started.HasFormerRules,
             HasFormerTensors = started.HasFormerTensors,
             Time = _core.Setup.Time,
             Loggers = log,

@@ -1,14 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs.Members;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Federated;
 using FlameEdge.Models;
-using FlameEdge.Models.Description;
-using FlameEdge.Models.Loops;
-using FlameEdge.Models.Modules;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -86,9 +80,6 @@ internal sealed partial class FleetAgent : IDisposable
     /// <summary>The agent's current state.</summary>
     public AgentState State => StateNow();
 
-    // A user's program in the place of a built-in one may read the whole plan.
-    private string[] SliceSupport => JobSlices.FittingPrograms.Any(_setup.Roles.IsOwn) ? [] : [JobSlices.Support];
-
     private AgentBirth Birth =>
         _core.Facts.Birth with
         {
@@ -96,27 +87,8 @@ internal sealed partial class FleetAgent : IDisposable
             Protocol = Protocol.Number,
             Session = _session,
             AliveSession = (_setup.Bulletin as IRepairingBulletin)?.Session,
-            Supports =
-            [
-                DatasetNames.Support,
-                StartModel.Support,
-                KindCatalog.Support,
-                DataRules.Support,
-                WholeFiles.Support,
-                SampleJobs.Support,
-                PatchJobs.Support,
-                OwnModel.Support,
-                OwnLosses.Support,
-                PictureJobs.Support,
-                PictureJobs.AutoencoderSupport,
-                DescribedFile.Support,
-                CalendarFeatures.Support,
-                ChangeFeatures.Support,
-                ModuleFile.Support,
-                LastLayers.Support,
-                .. SliceSupport,
-                .. _setup.Supports,
-            ],
+            // A user's program in the place of a built-in one may read the whole plan.
+            Supports = JobSlices.FittingPrograms.Any(_setup.Roles.IsOwn) ? [] : [JobSlices.Support],
             Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
         };
 
@@ -405,7 +377,7 @@ internal sealed partial class FleetAgent : IDisposable
             return (condition, _fixedReason);
         }
 
-        if ((_alarm ?? _setup.Contact.Alert ?? _core.Facts.Alert) is { } alert)
+        if ((_alarm ?? _setup.Contact.Alert ?? _core.Facts.Alert ?? _tasks.Mismatch) is { } alert)
         {
             return (AgentCondition.Alert, alert);
         }

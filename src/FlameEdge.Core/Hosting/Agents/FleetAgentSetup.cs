@@ -114,7 +114,4 @@ internal sealed record FleetAgentSetup
 
     /// <summary>Identifies the gateway's present boot.</summary>
     internal string Boot { get; init; } = WorkerDeaths.ReadBoot();
-
-    /// <summary>The abilities that the agent's program adds to its birth.</summary>
-    internal IReadOnlyList<string> Supports { get; init; } = [];
 }

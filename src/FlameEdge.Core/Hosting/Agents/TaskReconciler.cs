@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -29,6 +30,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 
     /// <summary>The controller of the current task; null if no task has arrived in this session.</summary>
     public AgentId? Controller { get; private set; }
+
+    /// <summary>The remedy if the current task has another protocol number; otherwise null. Its workers then wait.</summary>
+    public string? Mismatch { get; private set; }
 
     /// <summary>The jobs of the current task.</summary>
     public IReadOnlyList<AgentJob> Jobs
@@ -153,13 +157,18 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         var task = accepted.Task;
         var left = Controller is null ? _formerJobs ?? [] : [];
         await core.Kept.FollowAsync(task, cancellationToken);
+        NoteMismatch(task);
         Act(task);
         await core.Kept.TidyAsync(cancellationToken);
         Controller = new(task.Controller);
-        core.Setup.Models?.Withdrawn = task.Withdrawn;
-        core.Setup.Models?.Refusals = task.RefusedModels;
-        core.Setup.Models?.CurrentOfTrials = task.CurrentModels;
-        core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
+        if (Mismatch is null && core.Setup.Models is { } models)
+        {
+            models.Withdrawn = task.Withdrawn;
+            models.Refusals = task.RefusedModels;
+            models.CurrentOfTrials = task.CurrentModels;
+            models.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
+        }
+
         var isRepeated = Revision == task.Revision;
         Revision = task.Revision;
         core.TaskWasRead();
@@ -198,6 +207,22 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             : core.Setup.Refuses(task);
     }
 
+    // A controller sends no task to an older agent without jobs. So the task that such an agent finds after its upgrade may be old.
+    private void NoteMismatch(AgentTask task)
+    {
+        var mismatch =
+            task.Protocol == Protocol.Number
+                ? null
+                : $"upgrade {Protocol.OlderOf("the controller", task.Protocol, core.Agent.Value)}: the last task has protocol {task.Protocol}, "
+                    + $"and this agent has {Protocol.Number}. Monitors go on, and jobs wait";
+        if (mismatch is not null && mismatch != Mismatch)
+        {
+            LogMismatch(mismatch);
+        }
+
+        Mismatch = mismatch;
+    }
+
     private void Act(AgentTask task)
     {
         var controller = new AgentId(task.Controller);
@@ -211,11 +236,11 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             {
                 if (_jobs.TryGetValue(key, out var job))
                 {
-                    job.Set(wanted, controller);
+                    job.Set(new(wanted, controller, Mismatch));
                 }
                 else
                 {
-                    _jobs[key] = new AgentJob(core, key, wanted, controller, OverOf(key.Job));
+                    _jobs[key] = new AgentJob(core, key, new(wanted, controller, Mismatch), OverOf(key.Job));
                     core.Kept.Open(_jobs[key]);
                 }
             }
@@ -277,6 +302,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             cancellationToken
         );
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Remedy}")]
+    private partial void LogMismatch(string remedy);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A task is refused: {Why}")]
     private partial void LogRefused(string why);

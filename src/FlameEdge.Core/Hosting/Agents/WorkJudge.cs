@@ -38,6 +38,11 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
             return new(WorkPhase.Paused, null);
         }
 
+        if (order.Mismatch is { } mismatch)
+        {
+            return new(WorkPhase.Waiting, mismatch);
+        }
+
         if (order.Plan is not { } plan || order.Data is not { } data)
         {
             return new(order.IsRefused ? WorkPhase.Refused : WorkPhase.Starting, order.Trouble);

@@ -15,11 +15,11 @@ internal sealed record WorkOrder
     /// <summary>SHA-256 of the model that the job starts from; null for one from its seed.</summary>
     public string? Start { get; init; }
 
-    /// <summary>True if an agent of the job, or its controller, knows only the former rules for files.</summary>
-    public bool HasFormerRules { get; init; }
-
-    /// <summary>True if the job's agents may be of a version that learns fewer tensors of an ONNX file.</summary>
+    /// <summary>True for a stored run that learns fewer tensors of an ONNX file.</summary>
     public bool HasFormerTensors { get; init; }
+
+    /// <inheritdoc cref="TaskReconciler.Mismatch"/>
+    public string? Mismatch { get; init; }
 
     /// <summary>The job's plan; null until it has been fetched.</summary>
     public JobPlan? Plan { get; init; }

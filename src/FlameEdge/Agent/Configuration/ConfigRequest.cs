@@ -3,9 +3,6 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>The request for the text that an agent uses. It goes to the <c>config</c> topic, so it needs no further access right.</summary>
 internal static class ConfigRequest
 {
-    /// <summary>An agent lists this as an ability if it answers the request, and reads <see cref="ConfigStamp"/>.</summary>
-    public const string Support = "config-text";
-
     /// <summary>The name of the event that has the text.</summary>
     public const string Answer = "config";
 

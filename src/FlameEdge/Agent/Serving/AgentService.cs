@@ -318,7 +318,6 @@ internal sealed partial class AgentService(
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
             State = new RetryingStateStore(state.Durable, time, _logger, notifier.Alive),
             StartState = new RetryingStateStore(state, time, _logger, notifier.Alive),
-            Supports = [ConfigRequest.Support],
             Folders = folders,
             SizeOf = folders.SizeOf,
             Loops = new()

@@ -34,8 +34,7 @@ public sealed class PlacementRuleTests
                 "storage:",
                 "workers:",
                 "task:",
-                "needs start",
-                "needs kinds",
+                "upgrade the agent",
                 "robust rule",
                 "refusal",
             ],
@@ -99,7 +98,7 @@ public sealed class PlacementRuleTests
                     },
                     Limits = new() { Workers = random.Next(3) == 0 ? random.Next(4) : null },
                     Programs = [.. birth.Programs.Where(_ => random.Next(8) > 0)],
-                    Supports = [.. birth.Supports.Append("kinds").Where(_ => random.Next(5) > 0)],
+                    Protocol = random.Next(5) > 0 ? birth.Protocol : 0,
                     Kinds = random.Next(3) > 0 ? ["robust/my-rule"] : null,
                     Unlabelled = [.. Some(random, Datasets, 6, "d")],
                 }

@@ -71,18 +71,10 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
             found.Add($"workers: has {here.Count}, at most {agent.Limits.Workers}");
         }
 
-        string?[] supports =
-        [
-            job.Fleet.Repeat is not null && worker.Role.Value == "top" ? "start" : null,
-            job.Robust?.Own is not null ? "kinds" : null,
-        ];
-        var has = agent.Supports.Count > 0 ? string.Join(" and ", agent.Supports) : "nothing";
-        found.AddRange(
-            supports
-                .OfType<string>()
-                .Except(agent.Supports, StringComparer.Ordinal)
-                .Select(one => $"upgrade the agent: supports: needs {one}, has {has}")
-        );
+        if (agent.Protocol == 0)
+        {
+            return ["upgrade the agent: different releases do not train together"];
+        }
 
         here.Add((job, worker));
         var jobs = here.DistinctBy(entry => entry.Job.Name).Count();

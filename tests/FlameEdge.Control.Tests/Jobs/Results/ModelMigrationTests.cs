@@ -10,7 +10,6 @@ public sealed class ModelMigrationTests
     private const string Trial = "'trial':{'checkpoint':'#3','model':'#13','isMade':true,'since':'2026-01-01T00:00:00Z','agents':['user']}";
     private const string Accepted = "'accepted':[{'checkpoint':'#2','model':'#12','accuracy':0.8},{'checkpoint':'#1','model':'#11'}]";
     private static readonly string[] s_newKeys = ["results", "serial", "run", "start", "versionLists", "isUsedLive"];
-    private static readonly string[] s_formerKeys = ["runs", "models", "pinnedModels", "leftModels", "modelFrom", "earlier"];
 
     [Theory]
     [InlineData("'models':[]", "13 Current", 13)]
@@ -24,7 +23,7 @@ public sealed class ModelMigrationTests
         var job = new RepeatingJob("{}", "user");
         job.Complete(3);
 
-        Open(job, keys);
+        Open(job, $"'checkpoints':[{{'worker':'aggregator_0','hash':'#3','round':5,'run':'run'}}],{keys}");
 
         Assert.Equal((versions, Hash(offered)), (job.Versions, job.Offered("user")[0]));
     }
@@ -43,28 +42,8 @@ public sealed class ModelMigrationTests
         Assert.Contains(Hash(9), job.Fleet.Core.Used());
     }
 
-    [Fact]
-    public void The_keys_for_an_older_standby_hold_the_models_the_trial_and_the_start()
-    {
-        var job = new RepeatingJob(users: "user");
-        for (var run = 1; run <= 4; run++)
-        {
-            job.Complete(run);
-            job.Make(10 + run);
-            job.Take("user", 10 + Math.Min(run, 3));
-            job.Fleet.Pass(Day);
-        }
-
-        Open(job, keys: null);
-
-        Assert.Equal(("14 Trial, 13 Current, 12 Accepted, 11 Accepted", 4), (job.Versions, job.Status.Run));
-        job.Take("user", 14);
-        job.Fleet.Review();
-        Assert.Equal(Hash(4), job.Document.Start);
-    }
-
     // The predictor of checkpoint 3 is 13.
-    private static void Open(RepeatingJob job, string? keys)
+    private static void Open(RepeatingJob job, string keys)
     {
         job.Fleet.Restart(change: stored => AsFormer(stored, keys));
         for (var turn = 0; turn < 5 && job.Fleet.Last.Models is [var order]; turn++)
@@ -75,13 +54,11 @@ public sealed class ModelMigrationTests
         job.Fleet.Restart();
     }
 
-    private static byte[] AsFormer(byte[] stored, string? keys)
+    private static byte[] AsFormer(byte[] stored, string keys)
     {
         var record = JsonNode.Parse(stored)!.AsObject();
-        s_newKeys.Concat(keys is null ? [] : s_formerKeys).ToList().ForEach(key => record.Remove(key));
-        var parts = (keys is null ? "" : $",{keys}")
-            .Split('\'')
-            .Select(static part => part is ['#', .. var number] ? Hash(int.Parse(number)) : part);
+        s_newKeys.ToList().ForEach(key => record.Remove(key));
+        var parts = $",{keys}".Split('\'').Select(static part => part is ['#', .. var number] ? Hash(int.Parse(number)) : part);
         return Encoding.UTF8.GetBytes($"{record.ToJsonString()[..^1]}{string.Join('"', parts)}}}");
     }
 }

@@ -23,6 +23,24 @@ public sealed class ModelVoteTests
     }
 
     [Fact]
+    public void An_old_agent_gets_no_model_and_no_vote_until_its_upgrade()
+    {
+        var job = OnTrial();
+        var births = s_users.Select(static user => ScriptedFleet.Birth(user) with { Programs = [], Uses = ["demo"] }).ToList();
+        births.ForEach(birth => job.Fleet.Up(birth with { Protocol = 0 }));
+        var posted = job.Fleet.Tasks.Count;
+
+        job.Vote("u1", 12, accepts: true, used: 12);
+        job.Fleet.Pass(3600);
+        Assert.Equal(("12 Trial, 11 Current", 1), (job.Versions, job.Status.Trial?.AgentCount));
+        Assert.DoesNotContain(job.Fleet.Tasks.Skip(posted), static one => one.Agent != "a");
+
+        job.Fleet.Up(births[0]).Review();
+        Assert.Equal("12 Current, 11 Accepted", job.Versions);
+        Assert.Equal([Hash(12), Hash(11), Hash(11)], job.Offered(s_users));
+    }
+
+    [Fact]
     public void A_canary_without_windows_does_not_delay_the_vote_of_another()
     {
         var job = OnTrial();

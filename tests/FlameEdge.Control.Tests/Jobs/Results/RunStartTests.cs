@@ -21,11 +21,6 @@ public sealed class RunStartTests
         job.Send(ScriptedFleet.Job(fleet: Repeat, more: change));
 
         Assert.Equal(Hash(1), job.Document.Start);
-        job.Complete(2);
-        Assert.Equal(
-            change.Contains("fedadam", StringComparison.Ordinal),
-            job.Status.Reason!.Contains("older agent on a", StringComparison.Ordinal)
-        );
     }
 
     [Fact]

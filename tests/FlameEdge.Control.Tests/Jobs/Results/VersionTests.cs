@@ -49,10 +49,8 @@ public sealed class VersionTests
 
         _job.Send(Revert);
         Assert.Contains("no earlier model", _job.Status.Refusal, StringComparison.Ordinal);
-        Assert.Equal(["user"], _job.Status.OlderMonitors);
 
         Run(6);
-        Assert.Null(_job.Status.OlderMonitors);
         Assert.Equal("16 Current, 15 Withdrawn, 14 Withdrawn, 13 Withdrawn, 11 Accepted", _job.Versions);
     }
 

@@ -157,8 +157,6 @@ public sealed class VersionUseTests
         job.Complete(1);
         job.Make(11);
         var due = job.Status.NextRun;
-        var birth = ScriptedFleet.Birth("a", "d-0", "d-1");
-        job.Fleet.Up(birth with { Supports = [.. birth.Supports, DescribedFile.Support] });
         for (var model = 12; model < 14; model++)
         {
             job.Fleet.Pass(10 * Day);

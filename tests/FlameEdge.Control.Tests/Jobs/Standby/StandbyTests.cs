@@ -2,7 +2,9 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Listening;
 using FlameEdge.Control.Jobs.Standby;
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Jobs.Standby;
@@ -35,6 +37,38 @@ public sealed class StandbyTests
         Assert.Equal((answer.Generation, 2), (pair.StatusOf("b")?.Generation, standby.Epoch));
         var named = pair.Board.Posted.Last(static notice => notice.Topic == StandbyTopics.Active);
         Assert.Equal("b", FleetJson.Read(named.Json.Span, FleetJson.Default.ControllerBirth)?.Controller);
+    }
+
+    [Theory]
+    [InlineData(0, "upgrade old:")]
+    [InlineData(Protocol.Number + 1, "upgrade the controller:")]
+    public async Task One_of_another_release_gets_no_copy_and_is_a_problem_while_it_runs(int protocol, string remedy)
+    {
+        await using var pair = new ControllerPair();
+        await pair.StartAsync("a", isStandby: false, "is in charge");
+        var topic = BulletinTopic.OfFleet(new("old"), BulletinKind.Birth);
+        ControllerBirth birth = new()
+        {
+            Controller = "old",
+            Epoch = 0,
+            Session = "x",
+            Standby = true,
+            Protocol = protocol,
+        };
+        IReadOnlyList<FleetProblem>? Problems() =>
+            FleetJson
+                .Read(pair.Board.Posted.Last(static one => one.Topic == ProblemList.Topic).Json.Span, FleetJson.Default.ProblemList)
+                ?.Problems;
+
+        await pair.Board.PostAsync(topic, FleetJson.Write(birth, FleetJson.Default.ControllerBirth), Token);
+        pair.Clock.Pass(TimeSpan.FromSeconds(5));
+        await pair.Board.PostAsync(topic with { Kind = BulletinKind.Event }, BrokerEcho.Beat(new() { Name = "old", Session = "x" }), Token);
+        await pair.UntilAsync(() => Problems() is [_]);
+
+        Assert.StartsWith(remedy, Problems()?[0].Text, StringComparison.Ordinal);
+        var births = pair.Board.Posted.Where(one => one.Topic == topic with { Agent = new("a") });
+        Assert.All(births, static one => Assert.Null(FleetJson.Read(one.Json.Span, FleetJson.Default.ControllerBirth)?.Copy));
+        await pair.UntilAsync(() => Problems() is []);
     }
 
     [Fact]

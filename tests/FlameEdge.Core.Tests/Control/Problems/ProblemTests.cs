@@ -253,11 +253,24 @@ public sealed class ProblemTests
             .Range(0, 60)
             .Select(index => new FleetProblem
             {
-                Kind = ProblemKinds.Listed[index % 5],
+                Kind = ProblemKinds.Listed[index % ProblemKinds.Listed.Count],
                 Agent = $"{index}",
                 Text = new('ü', index),
             })
-            .Select(problem => problem with { Job = name, Dataset = name, Text = problem.Text + new string('ü', 440) })
+            .Select(problem =>
+                // The text of an upgrade has only our own words and the name of a program.
+                problem.Kind == ProblemKinds.Upgrade
+                    ? problem with
+                    {
+                        Text = new('u', 400),
+                    }
+                    : problem with
+                    {
+                        Job = name,
+                        Dataset = name,
+                        Text = problem.Text + new string('ü', 440),
+                    }
+            )
             .ToList();
 
         var listed = ProblemChoice.Of(problems);

@@ -90,7 +90,7 @@ public sealed class RepeatTests : IAsyncLifetime
         _fleet.Pass(s_minute);
 
         _fleet.Run(SimulatedJobs.Flat(2));
-        Assert.DoesNotContain(sent, RepeatRequest.Is);
+        Assert.DoesNotContain(sent, static notice => notice.Json.Span.SequenceEqual(RepeatRequest.Json.Span));
     }
 
     [Fact]
@@ -105,20 +105,6 @@ public sealed class RepeatTests : IAsyncLifetime
         _fleet.Pass(2 * s_minute);
 
         Assert.DoesNotContain(sent, static notice => notice.Topic.Kind == BulletinKind.Task);
-    }
-
-    [Fact]
-    public void An_agent_answers_the_request_of_a_released_controller()
-    {
-        var topic = BulletinTopic.OfFleet(new(First.Name), BulletinKind.Birth);
-        _fleet.Pass(s_minute);
-        var sent = Watch(static _ => false);
-
-        _fleet.Broker.Publish(new(topic, """{"ask":"repeat"}"""u8.ToArray()));
-        _fleet.Pass(s_minute);
-
-        Assert.Contains(sent, notice => notice.Topic == topic && !RepeatRequest.Is(notice));
-        Assert.Contains(sent, notice => notice.Topic == topic with { Kind = BulletinKind.State });
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Classifying;
@@ -182,6 +183,9 @@ internal sealed class AgentBench : IAsyncDisposable
         return hash;
     }
 
+    /// <summary>The protocol number of the next tasks.</summary>
+    public int TaskProtocol { get; set; } = Protocol.Number;
+
     /// <summary>Offers the device models of jobs, by their SHA-256.</summary>
     public Task OfferAsync(IReadOnlyDictionary<string, string> models) =>
         Board.PostAsync(
@@ -192,6 +196,7 @@ internal sealed class AgentBench : IAsyncDisposable
                     Epoch = 1,
                     Revision = 1,
                     Controller = s_controller.Value,
+                    Protocol = TaskProtocol,
                     Models = models,
                 },
                 FleetJson.Default.AgentTask
@@ -213,7 +218,6 @@ internal sealed class AgentBench : IAsyncDisposable
             Document = document,
             Desired = desired,
             LeaseSeconds = 15,
-            HasCurrentRules = true,
             Workers = (workers.Length == 0 ? ["trainer_0", "aggregator_0"] : workers).ToDictionary(worker => worker, _ => attempt),
             Leased = workers.Length == 0 || workers.Contains("aggregator_0") ? ["aggregator_0"] : [],
         };
@@ -231,6 +235,7 @@ internal sealed class AgentBench : IAsyncDisposable
                     Epoch = epoch,
                     Revision = revision,
                     Controller = controller,
+                    Protocol = TaskProtocol,
                     Jobs = jobs,
                 },
                 FleetJson.Default.AgentTask

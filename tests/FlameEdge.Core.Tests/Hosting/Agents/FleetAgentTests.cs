@@ -49,21 +49,42 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Assert.DoesNotContain("   at ", _bench.Report("trainer_0")?.Reason, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(true, DataRules.Current)]
-    [InlineData(false, DataRules.Former)]
-    public async Task A_worker_keeps_the_rules_for_files_that_its_first_task_names(bool hasCurrentRules, int rules)
+    [Fact]
+    public async Task A_new_worker_reads_files_by_the_current_rules()
     {
         var document = await _bench.ServeAsync();
         await _bench.StartAsync();
 
-        await _bench.TaskAsync(1, AgentBench.Job(document) with { HasCurrentRules = hasCurrentRules });
+        await _bench.TaskAsync(1, AgentBench.Job(document));
         await _bench.UntilAsync(() => _bench.Runs.IsRunning("trainer_0"), "the trainer does not run");
-        await _bench.TaskAsync(2, AgentBench.Job(document, attempt: 2) with { HasCurrentRules = !hasCurrentRules });
-        await _bench.UntilAsync(() => _bench.Runs.Started("trainer_0") == 2, "the trainer does not run again");
 
         var store = new DescriptionStore(_bench.Folders.Open(Assert.Single(_bench.Folders.List())), "trainer_0");
-        Assert.Equal(rules, await store.RulesAsync(TestContext.Current.CancellationToken));
+        Assert.Equal(DataRules.Current, await store.RulesAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData(0, "upgrade the controller:")]
+    [InlineData(Protocol.Number + 1, "upgrade edge")]
+    public async Task Under_a_controller_of_another_release_workers_wait_with_their_state_and_name_the_remedy(int protocol, string remedy)
+    {
+        var document = await _bench.ServeAsync();
+        await _bench.StartAsync();
+        await _bench.TaskAsync(1, AgentBench.Job(document));
+        await _bench.UntilAsync(() => _bench.Runs.IsRunning("trainer_0"), "the trainer does not run");
+
+        _bench.TaskProtocol = protocol;
+        await _bench.TaskAsync(2, AgentBench.Job(document));
+        await _bench.UntilAsync(() => _bench.Report("trainer_0")?.Phase == WorkPhase.Waiting, "the trainer does not wait");
+        await _bench.UntilAsync(() => _bench.Said()?.State == AgentCondition.Alert, "the agent has no alert");
+
+        Assert.StartsWith(remedy, _bench.Report("trainer_0")?.Reason, StringComparison.Ordinal);
+        Assert.StartsWith(remedy, _bench.Said()?.Reason, StringComparison.Ordinal);
+        Assert.False(_bench.Runs.IsRunning("trainer_0"));
+        Assert.Single(_bench.Folders.List());
+
+        _bench.TaskProtocol = Protocol.Number;
+        await _bench.TaskAsync(3, AgentBench.Job(document));
+        await _bench.UntilAsync(() => _bench.Runs.Started("trainer_0") == 2 && _bench.Said()?.Reason is null, "the trainer does not go on");
     }
 
     [Fact]

@@ -15,7 +15,7 @@ internal sealed partial class KeptJobs(AgentCore core)
 {
     private const string Key = "jobs";
 
-    // Released controllers never ask for a deletion, so a repeating job would fill the disk without this bound.
+    // A controller asks for no deletion until a run has a model, so a repeating job that fails would fill the disk without this bound.
     private const int MaxSetAsideOfJob = 2;
 
     private static readonly TimeSpan s_publishTimeout = TimeSpan.FromSeconds(2);
