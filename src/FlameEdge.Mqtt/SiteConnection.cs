@@ -56,9 +56,6 @@ internal sealed class SiteConnection : SideConnection
     protected override (string Topic, byte[] Message)? WillOf(int connection) =>
         _isPresent ? (Topics.Alive(Agent), SignOf(connection, AliveNote.Lost)) : null;
 
-    private byte[] SignOf(int connection, string state) =>
-        JsonSerializer.SerializeToUtf8Bytes(new AliveNote(_session, connection, state) { Run = Run }, PresenceJson.Default.AliveNote);
-
     // An empty message only deletes a retained request.
     protected override void Take(MqttApplicationMessage message)
     {
@@ -72,4 +69,7 @@ internal sealed class SiteConnection : SideConnection
             Received?.Invoke(new(topic, payload) { IsRetained = message.Retain });
         }
     }
+
+    private byte[] SignOf(int connection, string state) =>
+        JsonSerializer.SerializeToUtf8Bytes(new AliveNote(_session, connection, state) { Run = Run }, PresenceJson.Default.AliveNote);
 }

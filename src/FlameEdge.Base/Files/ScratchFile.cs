@@ -75,12 +75,14 @@ internal sealed class ScratchFile : IDisposable
         return file;
     }
 
-    private sealed class Reader(SafeFileHandle file, long offset) : ForwardStream
+    private sealed class Reader(SafeFileHandle file, long start) : ForwardStream
     {
+        private long _offset = start;
+
         public override int Read(Span<byte> buffer)
         {
-            var read = RandomAccess.Read(file, buffer, offset);
-            offset += read;
+            var read = RandomAccess.Read(file, buffer, _offset);
+            _offset += read;
             return read;
         }
     }
