@@ -230,7 +230,7 @@ public sealed record SourceSpec
     /// <summary>The parts of a row's time that are features.</summary>
     internal IReadOnlyList<string> Calendar { get; init; } = [];
 
-    /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>. Releases up to 3bb77835 cannot read it.</summary>
+    /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>.</summary>
     internal bool NamesCalendar { get; init; }
 
     /// <summary>True if the model learns the later value less the present one.</summary>
@@ -311,7 +311,7 @@ public sealed record LabelSpec
     /// <summary>The most labels of a job. A gateway's score of so many stays below a megabyte or two.</summary>
     internal const int MaxCount = 256;
 
-    /// <summary>The most labels that are scored one by one in messages and tables. Older agents learn no more than these.</summary>
+    /// <summary>The most labels that are scored one by one in messages and tables.</summary>
     internal const int FewCount = 8;
 
     /// <summary>The column's name.</summary>

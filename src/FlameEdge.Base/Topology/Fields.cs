@@ -160,10 +160,7 @@ internal sealed class Fields
     public static bool TryNumber(SpecScalar scalar, out double value) =>
         double.TryParse(scalar.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && double.IsFinite(value);
 
-    /// <summary>
-    /// Changes the scalar to the known word's spelling in upper and lower case. The text is sent to agents, and all versions can read that
-    /// spelling.
-    /// </summary>
+    /// <summary>Changes the scalar to the known word's spelling in upper and lower case.</summary>
     public static SpecScalar NormalizeCase(SpecScalar scalar, IEnumerable<string> known)
     {
         scalar.Text = known.FirstOrDefault(word => word.Equals(scalar.Text, StringComparison.OrdinalIgnoreCase)) ?? scalar.Text;

@@ -29,7 +29,7 @@ internal static class ClusterFindings
         if (agents.Where(static agent => agent.IsCluster is not true).Select(static agent => agent.Agent).ToList() is [_, ..] single)
         {
             var names = PlainText.Of(ShortList.Of(single, most: 20));
-            var text = $"{names}; they may stay away until their node returns. Upgrade them, and give them all addresses or broker.cluster";
+            var text = $"{names}; they may stay away until their node returns. Give them all addresses or broker.cluster";
             found.Add(new(true, "agents that are not in cluster mode", text) { IsNote = true });
         }
 

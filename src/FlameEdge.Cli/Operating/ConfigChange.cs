@@ -64,7 +64,7 @@ internal sealed class ConfigChange
         }
 
         PostedItems.RequireValid(root, _steps.Select(step => ItemKey.Of(step.Path)).OfType<ItemKey>(), agent);
-        return Encoding.UTF8.GetBytes(ConfigText.Json(PostedSpelling.Of(root)));
+        return Encoding.UTF8.GetBytes(ConfigText.Json(root));
     }
 
     private static void RequireKey(string option, string path)

@@ -22,8 +22,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     /// <summary>A message about the gateways that cannot join a job; null if there are none.</summary>
     public string? LeftOut =>
         Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
-            ? $"{ShortList.Of(names, MaxNames)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
-                + "An agent of an earlier release needs two classes, and joins with its first label"
+            ? $"{ShortList.Of(names, MaxNames)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there"
             : null;
 
     /// <summary>True if fewer than two classes have rows on all gateways together.</summary>

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Converts a configuration value back to text. A value that has been read gets the spelling that all versions accept.</summary>
+/// <summary>Converts a configuration value back to text. A value that has been read gets its plain spelling, such as <c>true</c>.</summary>
 internal static class ConfigText
 {
     public static string Json(SpecNode node)

@@ -7,7 +7,7 @@ internal static class SettingsReader
 {
     private const string All = "all";
 
-    // The timers of released agents cannot wait longer.
+    // Timers cannot wait longer.
     private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(49);
 
     // An epoch of a user's network often takes minutes. A fleet gives all jobs this deadline.
