@@ -113,7 +113,9 @@ internal sealed record DeviceRow
             Note = device.State.Note,
             Ended = device.State.Ended,
             Alarm = device.Alarm,
-            Question = device.Question,
+
+            // Alarm and question are separate messages, so the alarm can arrive before the question is cleared.
+            Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question,
             Answer = device.State.Answer,
             Refusal = device.Refusal,
         };

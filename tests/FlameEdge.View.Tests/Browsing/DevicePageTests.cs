@@ -33,7 +33,7 @@ public class DevicePageTests(Chromium chromium)
         Assert.Contains("from=", await tab.ReadAsync("location.hash"), StringComparison.Ordinal);
         await tab.PressUntilTakenAsync(() => tab.PressAsync("worn"));
 
-        Assert.Equal($$"""{"from":"{{TextOf(1)}}","to":"{{TextOf(3)}}","class":"worn"}""", await posted);
+        Assert.Equal($$"""{"from":"{{TextOf(1)}}","to":"{{TextOf(3)}}","class":"worn","before":"fine"}""", await posted);
         await tab.UntilAsync("document.querySelector('.period .report').textContent.startsWith('Sent: worn')");
     }
 

@@ -31,7 +31,7 @@ public class DevicesTests(Chromium chromium)
         await AskAsync(agent, "press-1", new("w81", OpenPage.Noon, Hostile, 0.5, [Hostile, "healthy"], []));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"));
 
-        await tab.UntilAsync("document.querySelectorAll('.question button').length === 2");
+        await tab.UntilAsync("document.querySelectorAll('.question button[data-answer]').length === 2");
 
         Assert.Equal(
             "0 0 FlameEdge",
@@ -70,14 +70,16 @@ public class DevicesTests(Chromium chromium)
         await agent.Live.PostAsync(new(agent.Agent, "presses", "press-1", LiveKind.Alarm), json, TestContext.Current.CancellationToken);
         var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"));
-        await tab.UntilAsync("document.querySelectorAll('.alarm button').length === 3 && !document.querySelector('.question button')");
+        await tab.UntilAsync(
+            "document.querySelectorAll('.alarm button[data-answer]').length === 3" + " && !document.querySelector('.question button')"
+        );
 
         // A button that has just moved does nothing.
         await tab.UntilAsync(
             "document.querySelector('.details .report').textContent.startsWith('Sen')"
-                + " || document.querySelectorAll('.alarm button')[1].click()"
+                + " || document.querySelectorAll('.alarm button[data-answer]')[1].click()"
         );
-        Assert.Equal("""{"id":"a7","class":"bearing"}""", await posted);
+        Assert.Equal("""{"id":"a7","class":"bearing","before":"ok"}""", await posted);
 
         await PostAsync(agent, "press-1", state with { Answer = new("bearing", 58, OpenPage.Noon) });
         await tab.UntilAsync("document.querySelector('.details .report').textContent === 'Kept: 58 rows of bearing.'");
@@ -142,7 +144,7 @@ public class DevicesTests(Chromium chromium)
 
         await TabToAsync("document.activeElement.classList.contains('head')");
         await tab.Page.Keyboard.PressAsync("Enter");
-        await tab.UntilAsync("document.querySelectorAll('.question button').length === 2");
+        await tab.UntilAsync("document.querySelectorAll('.question button[data-answer]').length === 2");
         await TabToAsync("document.activeElement.textContent === 'bearing'");
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
