@@ -148,7 +148,7 @@ public class DevicesTests(Chromium chromium)
         await TabToAsync("document.activeElement.textContent === 'bearing'");
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
-        Assert.Equal("""{"id":"w81","class":"bearing"}""", await posted);
+        Assert.Equal("""{"id":"w81","class":"bearing","before":"healthy"}""", await posted);
 
         async Task TabToAsync(string condition)
         {
