@@ -207,6 +207,7 @@ public sealed class SparkplugPayloadTests
         [
             Message(0, [.. Enumerable.Repeat(Metric(), SparkplugMessage.MaxMetrics), value]),
             Enumerable.Range(0, 20).Aggregate(value, static (inner, _) => Metric(Nested(18, inner))),
+            Metric(Name("a"), IntValue(1), Nested(9, Text(1, new string('k', 1 << 17)))),
             [.. value, 0x12, 0xFF, 0xFF, 0xFF, 0xFF, 0x07],
             value[..^1],
         ];
@@ -217,6 +218,26 @@ public sealed class SparkplugPayloadTests
             Assert.Empty(reader.Read(message, Data));
             Assert.Contains("not Sparkplug B", reader.Fault.Why, StringComparison.Ordinal);
         });
+    }
+
+    [Fact]
+    public void A_message_of_empty_metrics_is_refused_before_they_are_all_made()
+    {
+        var message = Message(0, [.. Enumerable.Repeat(Metric(), 500_000)]);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        Assert.Null(SparkplugMessage.Read(message));
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 8 << 20);
+    }
+
+    [Fact]
+    public void Texts_that_are_not_UTF_8_spoil_no_value()
+    {
+        byte[] latin = [0xB0, 0x43];
+        var properties = Nested(9, Nested(1, latin), Text(1, "engUnit"), Nested(2), Nested(2, Nested(8, latin)));
+        var message = Message(0, Metric(Nested(1, latin), Nested(15, latin)), Metric(Name("a"), properties, IntValue(7)));
+
+        Assert.Equal(["7"], Reader("\"a\"").Show(message, Birth));
     }
 
     [Fact]

@@ -27,7 +27,6 @@ public partial class LayeringTests
         ["MQTTnet"] = "FlameEdge.Mqtt",
         ["LiteDB"] = "FlameEdge.LiteDb",
         ["Microsoft.ML.OnnxRuntime"] = "FlameEdge.Onnx",
-        ["Google.Protobuf"] = "FlameEdge.Onnx",
         ["TorchSharp"] = "FlameEdge.Torch",
         ["YamlDotNet"] = "FlameEdge",
         ["Spectre"] = "FlameEdge.Cli",
@@ -129,6 +128,8 @@ public partial class LayeringTests
                 !package.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
                 && !package.StartsWith("System.IO.", StringComparison.Ordinal)
                 && !package.StartsWith("System.Numerics.", StringComparison.Ordinal)
+                // ONNX files and Sparkplug messages are both Protocol Buffers.
+                && package is not ("Google.Protobuf" or "Grpc.Tools")
             );
 
         Assert.DoesNotContain(packages.CountBy(package => package), count => count.Value > 1);

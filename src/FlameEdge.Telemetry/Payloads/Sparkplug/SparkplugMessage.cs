@@ -1,10 +1,12 @@
 using System.Text;
 using FlameEdge.Topology.Reading;
-using static FlameEdge.Telemetry.Payloads.Sparkplug.ProtobufReader;
+using Google.Protobuf;
+using Google.Protobuf.Collections;
+using static FlameEdge.Telemetry.Payloads.Sparkplug.SparkplugMetric;
 
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
-/// <summary>The payload of a Sparkplug B message. The numbers of its fields are those of the schema in Sparkplug 3.0.</summary>
+/// <summary>The payload of a Sparkplug B message. <c>wire.proto</c> has its fields.</summary>
 internal sealed class SparkplugMessage
 {
     /// <summary>
@@ -17,7 +19,11 @@ internal sealed class SparkplugMessage
 
     private const int DeepestTemplate = 8;
 
-    private int _room = MaxMetrics;
+    // Parsed properties can take forty times their size.
+    private const int LargestPropertyBytes = 1 << 17;
+
+    private static readonly MessageParser<WirePayload> s_parser = WirePayload.Parser.WithDiscardUnknownFields(true);
+    private static readonly MessageParser<WireProperties> s_properties = WireProperties.Parser.WithDiscardUnknownFields(true);
 
     /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
     public ulong Time { get; private set; }
@@ -25,7 +31,7 @@ internal sealed class SparkplugMessage
     /// <summary>The sequence number <c>seq</c>; null for none. A node and its devices share one counter from 0 to 255.</summary>
     public ulong? Sequence { get; private set; }
 
-    public List<SparkplugMetric> Metrics { get; } = [];
+    public List<SparkplugMetric> Metrics { get; private set; } = [];
 
     /// <summary>True if the metrics are compressed into the body, which Eclipse Tahu can do.</summary>
     public bool IsCompressed { get; private set; }
@@ -33,170 +39,77 @@ internal sealed class SparkplugMessage
     /// <summary>Reads a payload; null if it is broken or beyond the limits.</summary>
     public static SparkplugMessage? Read(ReadOnlySpan<byte> payload)
     {
-        var message = new SparkplugMessage();
-        return payload.Length <= LargestBytes && message.TryRead(payload) ? message : null;
+        if (payload.Length > LargestBytes)
+        {
+            return null;
+        }
+
+        try
+        {
+            WireMetric.Room = MaxMetrics;
+            var wire = s_parser.ParseFrom(payload);
+            return new()
+            {
+                Time = wire.Time,
+                Sequence = wire.HasSequence ? wire.Sequence : null,
+                Metrics = MetricsOf(wire.Metrics, DeepestTemplate),
+                IsCompressed = wire.BodyKind.Span.SequenceEqual("SPBV1.0_COMPRESSED"u8),
+            };
+        }
+        catch (Exception error) when (error is InvalidProtocolBufferException or InvalidDataException)
+        {
+            return null;
+        }
     }
+
+    private static List<SparkplugMetric> MetricsOf(RepeatedField<WireMetric> wires, int depth) =>
+        [.. wires.Select(wire => MetricOf(wire, depth))];
+
+    private static SparkplugMetric MetricOf(WireMetric wire, int depth)
+    {
+        if (depth < 0 || wire.Properties.Length > LargestPropertyBytes)
+        {
+            throw new InvalidDataException("A metric is nested too deeply, or has too many properties.");
+        }
+
+        var properties = wire.HasProperties ? s_properties.ParseFrom(wire.Properties) : null;
+        return new()
+        {
+            Name = wire.Name.IsEmpty ? null : ComposedText.Of(wire.Name.ToStringUtf8()),
+            Alias = wire.HasAlias ? wire.Alias : null,
+            Time = wire.Time,
+            Type = (Types)wire.Type,
+            IsHistorical = wire.IsHistorical,
+            IsMissing = wire.IsNull || IsBad(PropertyOf(properties, "Quality"u8)),
+            Unit = wire.Name.IsEmpty ? null : TextIn(PropertyOf(properties, "engUnit"u8)) ?? TextIn(PropertyOf(properties, "unit"u8)),
+            Holder = (Holders)Math.Min((int)wire.HolderCase, (int)Holders.Other),
+
+            // At most one of these is set.
+            Bits = wire.Narrow | wire.Wide | wire.FloatBits | wire.DoubleBits | wire.Truth,
+            Text = wire.HasText ? wire.Text.ToStringUtf8() : null,
+            Bytes = wire.HasArray ? wire.Array.ToByteArray() : [],
+
+            // A definition only describes a template. Its members have not been measured.
+            Members = wire.Template is { IsDefinition: false } template ? MetricsOf(template.Members, depth - 1) : null,
+        };
+    }
+
+    private static bool IsBad(WireProperty? quality) =>
+        quality is { HasNarrow: true } or { HasWide: true } && !QualityMarks.IsGoodCode(quality.Narrow | quality.Wide);
+
+    private static string? TextIn(WireProperty? property) => property is { HasText: true } ? property.Text.ToStringUtf8() : null;
 
     // The keys and the values of a property set are two lists.
-    private static ReadOnlySpan<byte> PropertyOf(ReadOnlySpan<byte> properties, ReadOnlySpan<byte> key)
+    private static WireProperty? PropertyOf(WireProperties? properties, ReadOnlySpan<byte> key)
     {
-        var keys = 0;
-        var place = -1;
-        for (var reader = new ProtobufReader(properties); reader.Next(); )
+        for (var index = (properties?.Keys.Count ?? 0) - 1; properties is not null && index >= 0; index--)
         {
-            if (reader.Field == (1, Wire.Bytes))
+            if (Ascii.EqualsIgnoreCase(properties.Keys[index].Span, key))
             {
-                place = Ascii.EqualsIgnoreCase(reader.Bytes, key) ? keys : place;
-                keys++;
-            }
-        }
-
-        for (var reader = new ProtobufReader(properties); place >= 0 && reader.Next(); )
-        {
-            if (reader.Field == (2, Wire.Bytes) && place-- == 0)
-            {
-                return reader.Bytes;
-            }
-        }
-
-        return [];
-    }
-
-    private static string? TextIn(ReadOnlySpan<byte> property)
-    {
-        for (var reader = new ProtobufReader(property); reader.Next(); )
-        {
-            if (reader.Field == (8, Wire.Bytes))
-            {
-                return Encoding.UTF8.GetString(reader.Bytes);
+                return properties.Values.ElementAtOrDefault(index);
             }
         }
 
         return null;
-    }
-
-    private static ulong? CodeIn(ReadOnlySpan<byte> property)
-    {
-        for (var reader = new ProtobufReader(property); reader.Next(); )
-        {
-            if (reader.Field is (3 or 4, Wire.Varint))
-            {
-                return reader.Bits;
-            }
-        }
-
-        return null;
-    }
-
-    private static void Take(SparkplugMetric metric, ProtobufReader reader)
-    {
-        switch (reader.Field)
-        {
-            case (1, Wire.Bytes):
-                metric.Name = reader.Bytes.IsEmpty ? null : ComposedText.Of(Encoding.UTF8.GetString(reader.Bytes));
-                break;
-            case (2, Wire.Varint):
-                metric.Alias = reader.Bits;
-                break;
-            case (3, Wire.Varint):
-                metric.Time = reader.Bits;
-                break;
-            case (4, Wire.Varint):
-                metric.Type = (SparkplugMetric.Types)reader.Bits;
-                break;
-            case (5, Wire.Varint):
-                metric.IsHistorical = reader.Bits != 0;
-                break;
-            case (7, Wire.Varint):
-                metric.IsMissing |= reader.Bits != 0;
-                break;
-            case (9, Wire.Bytes):
-                metric.IsMissing |= CodeIn(PropertyOf(reader.Bytes, "Quality"u8)) is { } code && !QualityMarks.IsGoodCode(code);
-                metric.Unit = metric.Name is null
-                    ? null
-                    : TextIn(PropertyOf(reader.Bytes, "engUnit"u8)) ?? TextIn(PropertyOf(reader.Bytes, "unit"u8));
-                break;
-            case (10 or 11 or 14, Wire.Varint) or (12, Wire.Fixed32) or (13, Wire.Fixed64):
-                metric.Holder = (SparkplugMetric.Holders)reader.Field.Number;
-                metric.Bits = reader.Bits;
-                break;
-            case (15, Wire.Bytes):
-                metric.Holder = SparkplugMetric.Holders.Text;
-                metric.Text = Encoding.UTF8.GetString(reader.Bytes);
-                break;
-            case (16, Wire.Bytes):
-                metric.Holder = SparkplugMetric.Holders.Bytes;
-                metric.Bytes = reader.Bytes.ToArray();
-                break;
-            case (17 or 18 or 19, Wire.Bytes):
-                metric.Holder = SparkplugMetric.Holders.Other;
-                break;
-        }
-    }
-
-    private bool TryRead(ReadOnlySpan<byte> payload)
-    {
-        var reader = new ProtobufReader(payload);
-        while (reader.Next())
-        {
-            if (reader.Field == (1, Wire.Varint))
-            {
-                Time = reader.Bits;
-            }
-
-            if (reader.Field == (3, Wire.Varint))
-            {
-                Sequence = reader.Bits;
-            }
-
-            IsCompressed |= reader.Field == (4, Wire.Bytes) && reader.Bytes.SequenceEqual("SPBV1.0_COMPRESSED"u8);
-            if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, Metrics, DeepestTemplate))
-            {
-                return false;
-            }
-        }
-
-        return !reader.IsBroken;
-    }
-
-    private bool TryAddMetric(ReadOnlySpan<byte> bytes, List<SparkplugMetric> metrics, int depth)
-    {
-        if (--_room < 0 || depth < 0)
-        {
-            return false;
-        }
-
-        var metric = new SparkplugMetric();
-        var reader = new ProtobufReader(bytes);
-        while (reader.Next())
-        {
-            Take(metric, reader);
-            if (reader.Field == (18, Wire.Bytes) && !TryReadTemplate(reader.Bytes, metric, depth - 1))
-            {
-                return false;
-            }
-        }
-
-        metrics.Add(metric);
-        return !reader.IsBroken;
-    }
-
-    // A definition only describes a template. Its members have not been measured.
-    private bool TryReadTemplate(ReadOnlySpan<byte> bytes, SparkplugMetric metric, int depth)
-    {
-        var members = new List<SparkplugMetric>();
-        var isDefinition = false;
-        var reader = new ProtobufReader(bytes);
-        while (reader.Next())
-        {
-            isDefinition |= reader.Field == (5, Wire.Varint) && reader.Bits != 0;
-            if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, members, depth))
-            {
-                return false;
-            }
-        }
-
-        metric.Members = isDefinition ? null : members;
-        return !reader.IsBroken;
     }
 }
