@@ -1,7 +1,9 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Text;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Testing;
+using Microsoft.Extensions.Hosting.Systemd;
 
 namespace FlameEdge.Agent.Tests;
 
@@ -21,7 +23,7 @@ public sealed class SystemdTests : IDisposable
         Assert.SkipUnless(OperatingSystem.IsLinux(), "systemd is Linux's");
         var name = isAbstract ? "@" + Path.GetFileName(_folder.Path) : _folder["notify"];
         using var manager = Listen(name);
-        using var notifier = new SystemdNotifier(name, "3000000");
+        var notifier = ReporterTo(name, "3000000");
 
         notifier.Ready();
         notifier.Status("busy\nvery");
@@ -39,7 +41,7 @@ public sealed class SystemdTests : IDisposable
     [InlineData(1, null, true)]
     public void A_loop_that_hangs_or_a_broker_that_no_longer_answers_gets_no_sign_of_life(int sinceTurn, int? silence, bool isAlive)
     {
-        using var notifier = new SystemdNotifier("@nobody", "3000000");
+        var notifier = ReporterTo("@nobody", "3000000");
 
         var watch = new ProgressWatch(
             notifier,
@@ -55,15 +57,34 @@ public sealed class SystemdTests : IDisposable
     [Theory]
     [InlineData(null)]
     [InlineData("")]
-    [InlineData("vsock:2:1234")]
     public void Without_a_manager_it_says_nothing(string? address)
     {
-        using var notifier = new SystemdNotifier(address, "1000000");
+        var notifier = ReporterTo(address, "1000000");
 
         notifier.Ready();
 
         Assert.Null(notifier.Watchdog);
     }
+
+    [Fact]
+    public void The_service_goes_on_if_the_manager_does_not_listen()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "systemd is Linux's");
+        var notifier = ReporterTo(_folder["notify"], null);
+
+        notifier.Ready();
+        using var manager = Listen(_folder["notify"]);
+        notifier.Alive();
+
+        Assert.Equal("WATCHDOG=1", Heard(manager));
+    }
+
+    // The public constructor reads the environment, which the other tests and their processes share.
+    private static SystemdReporter ReporterTo(string? address, string? watchdog) =>
+        new(NotifierTo(string.IsNullOrEmpty(address) ? null : address.Replace('@', '\0')), watchdog);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
+    private static extern SystemdNotifier NotifierTo(string? socketPath);
 
     private static Socket Listen(string name)
     {

@@ -32,7 +32,7 @@ internal static class ServeHost
         using var held = AgentFolder.Lock(configuration.Settings.State);
         AgentFolder.Prepare(held, configuration.Settings, line => error.WriteLine($"warning: {line}"));
         using var loggers = new Loggers(error) { MinLevel = configuration.Settings.LogLevel };
-        using var notifier = SystemdNotifier.OfEnvironment();
+        var notifier = SystemdReporter.OfEnvironment();
         using var service = new AgentService(parts, configuration, held, loggers, level => loggers.MinLevel = level, notifier, parts.Time);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownBound);

@@ -70,7 +70,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
 
     private async Task RunAsync(GatewayFile file, AgentSettings? known, FolderLock held, CancellationToken cancellationToken)
     {
-        using var systemd = SystemdNotifier.OfEnvironment();
+        var systemd = SystemdReporter.OfEnvironment();
         var status = new WatchStatus(request.Folder, systemd, time);
         if (request.Waits)
         {

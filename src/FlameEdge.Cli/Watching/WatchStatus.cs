@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Watching;
 
 /// <summary>Reports the health of <c>watch</c> to systemd and in a file. Thread-safe.</summary>
 /// <remarks>The file has a line of status and the page's address. Its time is that of the last heartbeat.</remarks>
-internal sealed class WatchStatus(WatchFolder folder, SystemdNotifier systemd, TimeProvider time) : IServiceReporter
+internal sealed class WatchStatus(WatchFolder folder, SystemdReporter systemd, TimeProvider time) : IServiceReporter
 {
     public const string Starting = "starting";
 

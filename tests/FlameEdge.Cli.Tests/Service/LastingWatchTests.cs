@@ -49,7 +49,7 @@ public sealed class LastingWatchTests : IDisposable
     {
         var time = new FakeTimeProvider();
         var folder = new WatchFolder(_folder.Path);
-        using var systemd = new SystemdNotifier(null, null);
+        var systemd = new SystemdReporter(new Microsoft.Extensions.Hosting.Systemd.SystemdNotifier(), null);
         var status = new WatchStatus(folder, systemd, time);
         status.Ready();
         status.ShowPage("page");

@@ -31,7 +31,7 @@ internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, 
             var file = new GatewayFile(new(Path.Combine(root, machine.Gateway)), mqtt, parts.Roles.Kinds);
             file.Create(machine.Gateway);
             file.Add(machine.Settings);
-            using var systemd = SystemdNotifier.OfEnvironment();
+            var systemd = SystemdReporter.OfEnvironment();
             var configuration = file.Read();
             using var held = AgentFolder.Lock(configuration.Settings.State);
             using var agent = new GatewayAgent(parts, configuration, held, screen.Error, time, systemd);
