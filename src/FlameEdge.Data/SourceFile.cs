@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 
@@ -89,6 +90,16 @@ internal static class SourceFile
         catch (RefusedFileException error)
         {
             throw Fault(path, $"{error.Message:shown}", error);
+        }
+        catch (DecoderFallbackException error)
+        {
+            // A worker's report has room for 200 characters.
+            throw Fault(
+                path,
+                $"the text is not UTF-8; save it as \"CSV UTF-8\", or name its true encoding: --encoding windows-1252, "
+                    + $"in a dataset csv: {{ encoding: windows-1252 }}, in C# encoding: \"windows-1252\"",
+                error
+            );
         }
         catch (InvalidDataException error)
         {

@@ -62,14 +62,15 @@ public static class FlameEdgeJob
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="rounds">How often the trainers' models are combined.</param>
+    /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
-    public static JobSpec FromCsv(IEnumerable<string> files, string label, int rounds = 20)
+    public static JobSpec FromCsv(IEnumerable<string> files, string label, int rounds = 20, string? encoding = null)
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentOutOfRangeException.ThrowIfLessThan(rounds, 1);
-        return new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds }.Read();
+        return new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds }.Read(encoding);
     }
 
     /// <summary>
@@ -79,15 +80,16 @@ public static class FlameEdgeJob
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="model">The model to learn. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
+    /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
     /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
     /// <exception cref="TopologyException">The model's settings do not fit its kind.</exception>
-    public static JobSpec FromCsv(IEnumerable<string> files, string label, ModelSpec model)
+    public static JobSpec FromCsv(IEnumerable<string> files, string label, ModelSpec model, string? encoding = null)
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentNullException.ThrowIfNull(model);
-        return new CsvJob(PathsOf(files), label, model).Read();
+        return new CsvJob(PathsOf(files), label, model).Read(encoding);
     }
 
     /// <summary>Creates a job that learns to predict a column of rows that your code gives.</summary>

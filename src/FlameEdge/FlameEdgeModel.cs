@@ -7,6 +7,7 @@ using FlameEdge.Models;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
+using FlameEdge.Topology;
 
 namespace FlameEdge;
 
@@ -111,7 +112,8 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// <c>"1,234"</c> can. The message names the column.
     /// </exception>
     /// <exception cref="InvalidOperationException">
-    /// The model takes images, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
+    /// The model takes images, or needs many rows of a machine to know its usual values: use
+    /// <see cref="PredictAsync(string, CancellationToken)"/>.
     /// </exception>
     /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public Prediction Predict(IReadOnlyDictionary<string, object?> row)
@@ -131,7 +133,8 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// </param>
     /// <exception cref="ArgumentException">The sample has another size.</exception>
     /// <exception cref="InvalidOperationException">
-    /// The model takes named columns, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
+    /// The model takes named columns, or needs many rows of a machine to know its usual values: use
+    /// <see cref="PredictAsync(string, CancellationToken)"/>.
     /// </exception>
     /// <exception cref="ObjectDisposedException">The model is disposed.</exception>
     public Prediction PredictSample(ReadOnlySpan<float> sample)
@@ -156,11 +159,20 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>
     /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
-    public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default)
+    public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default) =>
+        PredictAsync(csvFile, encoding: null, cancellationToken);
+
+    /// <summary>Predicts each row of a table that is not in UTF-8, in its order.</summary>
+    /// <param name="csvFile">A CSV or JSON file with the columns that the model learned from, in any order.</param>
+    /// <param name="encoding">The file's code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
+    /// <exception cref="DatasetException">The file is missing or broken, lacks most columns, or has another encoding.</exception>
+    /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
+    public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, string? encoding, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(csvFile);
         _calls.ThrowIfClosed();
-        return RowsAsync(csvFile, cancellationToken);
+        return RowsAsync(csvFile, new() { Encoding = encoding }, cancellationToken);
     }
 
     /// <summary>
@@ -169,14 +181,18 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// <remarks>Any thread may call it, also more than once. It does not wait. The properties stay readable.</remarks>
     public void Dispose() => _calls.Close();
 
-    private async IAsyncEnumerable<Prediction> RowsAsync(string path, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<Prediction> RowsAsync(
+        string path,
+        CsvSpec given,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         using var call = _calls.Enter();
 
         // Uses a separate predictor, so that this file's mean and deviation do not affect other calls.
         using var own = IsStandardizedLocally ? _predictor.OpenAgain() : null;
         var predictor = own ?? _predictor;
-        var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path), cancellationToken), cancellationToken);
+        var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path, given), cancellationToken), cancellationToken);
         var prediction = await reading.ConfigureAwait(false);
         using var parts = prediction.Rows().Select(row => Signed(Prediction.Of(predictor, row))).Chunk(RowsAtOnce).GetEnumerator();
         while (await Task.Run(parts.MoveNext, cancellationToken).ConfigureAwait(false))
@@ -190,10 +206,10 @@ public sealed partial class FlameEdgeModel : IDisposable
 
     private Prediction Signed(Prediction prediction) => prediction with { Classes = Classes, Version = Version };
 
-    private static FilePrediction Read(Predictor predictor, string path)
+    private static FilePrediction Read(Predictor predictor, string path, CsvSpec given)
     {
-        var prediction = new FilePrediction(predictor, MeasuredSamples.Read(path, predictor.Description));
-        prediction.Standardize(like: null, decimalMark: null);
+        var prediction = new FilePrediction(predictor, MeasuredSamples.Read(path, predictor.Description, given));
+        prediction.Standardize(like: null, given: null);
         return prediction;
     }
 }

@@ -104,7 +104,7 @@ public sealed class MarkedFileTests : IDisposable
     }
 
     [Fact]
-    public void A_telemetry_file_in_another_encoding_is_refused_with_its_line()
+    public void A_telemetry_file_in_another_encoding_is_refused_with_the_remedy()
     {
         File.WriteAllBytes(
             _folder["ansi.json"],
@@ -113,7 +113,7 @@ public sealed class MarkedFileTests : IDisposable
 
         var error = Assert.Throws<TopologyException>(() => TelemetryFile.Read(_folder["ansi.json"]));
 
-        Assert.Contains("line 2: a character here is not UTF-8", error.Message, StringComparison.Ordinal);
+        Assert.Contains("save the file as UTF-8", error.Message, StringComparison.Ordinal);
     }
 
     private static string Profile(string name) =>

@@ -99,7 +99,7 @@ public class JobFileTests : Tool
 
         Assert.Contains("not a text in UTF-8", Refusal(binary), StringComparison.Ordinal);
         File.WriteAllBytes(binary, [.. "job: x\n# caf"u8, 0xE9, .. "\nseed: 1"u8]);
-        Assert.StartsWith($"{binary}:2:1: a character here is not UTF-8 (0xE9)", Refusal(binary), StringComparison.Ordinal);
+        Assert.StartsWith($"{binary}: this is not a text in UTF-8", Refusal(binary), StringComparison.Ordinal);
         Assert.Contains("this folder contains no job; put job.yaml there", Refusal(empty), StringComparison.Ordinal);
         Assert.Contains("this path does not exist", Refusal(Path.Combine(Folder, "none")), StringComparison.Ordinal);
         Assert.Contains("this path does not exist", Refusal(""), StringComparison.Ordinal);

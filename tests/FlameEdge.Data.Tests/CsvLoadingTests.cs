@@ -230,7 +230,7 @@ public class CsvLoadingTests : TemporaryFiles
     public void Text_of_two_encodings_and_endless_lines_are_refused()
     {
         Assert.Contains(
-            "latin.csv:3: the text is not UTF-8 from here on",
+            "latin.csv: the text is not UTF-8",
             Refused(Csv("") with { Paths = [Write("latin.csv", [0x61, 0x0A, 0xC3, 0xA9, 0x0A, 0xE9, 0x0A])], Label = "a" }),
             StringComparison.Ordinal
         );

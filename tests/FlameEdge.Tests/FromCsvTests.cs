@@ -22,6 +22,15 @@ public sealed class FromCsvTests : IDisposable
         );
 
     [Fact]
+    public void The_encoding_reaches_each_dataset_and_is_no_part_of_the_fingerprint()
+    {
+        var job = FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", encoding: "windows-1252");
+
+        Assert.Equal(["windows-1252", "windows-1252"], job.Datasets.Values.Select(dataset => dataset.Source?.Csv.Encoding));
+        AssertSame(job, Network + "model: { kind: softmax }\ntraining: { learningRate: 0.5, epochs: 2 }");
+    }
+
+    [Fact]
     public void A_network_keeps_its_settings() =>
         AssertSame(
             FlameEdgeJob.FromCsv(

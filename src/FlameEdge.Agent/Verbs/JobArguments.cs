@@ -15,6 +15,7 @@ internal sealed class JobArguments
         HelpName = "name=value",
     };
     private readonly Option<string> _format = new("--format") { Description = "format of the output" };
+    private readonly Option<string?> _encoding = EncodingOption.Create();
 
     private readonly Command _verb;
     private readonly JobSource _source;
@@ -36,6 +37,13 @@ internal sealed class JobArguments
         }
     }
 
+    /// <summary>Adds <c>--encoding</c>, for a verb whose job is to read its tables.</summary>
+    public JobArguments WithEncoding()
+    {
+        _verb.Add(_encoding);
+        return this;
+    }
+
     /// <summary>Sets the verb's action: read the job, and show it as a table or as JSON.</summary>
     public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) =>
         _verb.SetAction(parsed =>
@@ -53,6 +61,8 @@ internal sealed class JobArguments
 
     public IReadOnlyList<string> Sets(ParseResult parsed) => parsed.GetValue(_sets) ?? [];
 
+    public string? Encoding(ParseResult parsed) => parsed.GetValue(_encoding);
+
     /// <summary>Adds to the help text of the path, for a verb whose path may name something other than a job.</summary>
     public void DescribePath(string more) => _path.Description += more;
 
@@ -65,7 +75,7 @@ internal sealed class JobArguments
     /// <summary>Reads the job, reports problems on standard error, and returns the full result.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)
     {
-        var reading = _source.Read(parsed.GetValue(_path) ?? "", Sets(parsed), programs, rolesHere);
+        var reading = _source.Read(parsed.GetValue(_path) ?? "", Sets(parsed), programs, rolesHere, Encoding(parsed));
         Reports.Write(parsed.InvocationConfiguration.Error, reading.Found);
         return reading;
     }

@@ -26,7 +26,12 @@ internal static class RunVerb
                 ? "Train a model on CSV files, or run a job on this machine: all its workers, or only those that --worker names."
                 : "Run one or more workers of a job. A broker connects them with the others."
         );
-        var arguments = new JobArguments(verb, new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds), isTool ? "table" : "text", "json");
+        var arguments = new JobArguments(
+            verb,
+            new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds),
+            isTool ? "table" : "text",
+            "json"
+        ).WithEncoding();
         maker?.AddTo(verb, arguments);
         var otherwise = isTool ? "; without it, this command starts one for a job file" : "";
         var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: otherwise, hasSettings: false);

@@ -15,6 +15,12 @@ public sealed record CsvSpec
     /// </summary>
     public int? Header { get; init; }
 
+    /// <summary>
+    /// The name or number of the files' code page, such as <c>windows-1252</c>. Null means UTF-8: an encoding is never detected. A file
+    /// with a byte-order mark is read as its mark says.
+    /// </summary>
+    public string? Encoding { get; init; }
+
     /// <summary>Texts and numbers that mean a missing value, in addition to the usual ones.</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
 }

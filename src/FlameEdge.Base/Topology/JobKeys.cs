@@ -158,7 +158,7 @@ internal static class JobKeys
     public static readonly string[] Feature = ["column", "compass", "cycle", "category", "period", "offset"];
 
     /// <summary><c>csv</c>.</summary>
-    public static readonly string[] Csv = ["separator", "decimal", "header", "missing"];
+    public static readonly string[] Csv = ["separator", "decimal", "header", "missing", "encoding"];
 
     /// <summary><c>rows</c>.</summary>
     public static readonly string[] Rows = ["where", "from", "before", "first", "count", "every"];

@@ -107,7 +107,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             return null;
         }
 
-        var settings = new GivenSettings(source, job.Sets(parsed));
+        var settings = new GivenSettings(source, job.Sets(parsed), job.Encoding(parsed));
         if (parsed.GetValue(_canoe))
         {
             CanoeRefusals.OfOptions(parsed, settings);

@@ -9,7 +9,8 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>The values of <c>--set</c>. They become part of the job that is saved, and some decide how it is made.</summary>
-internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets)
+/// <param name="encoding">The value of <c>--encoding</c>.</param>
+internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets, string? encoding = null)
 {
     /// <summary>True if a setting decides which rows are learned and which are scored.</summary>
     public bool ChoosesScoredRows =>
@@ -69,6 +70,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     {
         var tree = job.Tree();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        CsvFormReader.NameEncoding(tree, encoding);
         return
             problems.IsEmpty
             && (tree["model"] as SpecMapping)?["lastLayer"] is SpecScalar { Text: LastLayers.Solved or LastLayers.Scaled } chosen

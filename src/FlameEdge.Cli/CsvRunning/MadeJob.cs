@@ -157,7 +157,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         var ofSites = files.Where(static file => file.StartsWith("site_", StringComparison.Ordinal) && Path.GetFileName(file) == Predictor);
         if ((files.Contains(Predictor) ? Predictor : ofSites.Min(StringComparer.Ordinal)) is { } predictor)
         {
-            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, predictor))} {NewData}");
+            var named = (GivenSettings.EntryOf(tree)?["csv"] as SpecMapping)?["encoding"] as SpecScalar;
+            var data = named is null ? NewData : $"{NewData} --encoding {ShellWord.Of(named.Text)}";
+            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, predictor))} {data}");
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.RegularExpressions;
 using FlameEdge.Cli.TableFiles;
 using FlameEdge.Data;
@@ -59,8 +60,9 @@ internal static partial class UsableFiles
                 : null;
             return new(path, length, names, fault is null ? null : ForCommandLine(fault));
         }
-        catch (DatasetException error)
+        catch (DatasetException error) when (error.InnerException is not DecoderFallbackException)
         {
+            // A file in another encoding is not left out, because it is no accident.
             return new(path, 0, [], ForCommandLine(error.Message));
         }
     }
@@ -115,7 +117,11 @@ internal static partial class UsableFiles
     private static string HashOf(string path) =>
         SourceFile.Read(DataFolder.Everywhere, path, static (stream, _) => Convert.ToHexString(SHA256.HashData(stream)));
 
-    [GeneratedRegex(@"csv: (?<value>\{ [^}]* \})( in the dataset)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        @"csv: (?<value>\{ (?!encoding)[^}]* \})( in the dataset)?",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex CsvKey();
 
     private sealed record Header(string Path, long Length, IReadOnlyList<string> Columns, string? Fault);

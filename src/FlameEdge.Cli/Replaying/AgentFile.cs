@@ -49,7 +49,7 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
             throw new TopologyException($"--telemetry {path}: there is no such file of up to a megabyte; name an agent's configuration");
         }
 
-        return JsonSpecReader.Read(JsonFile.ReadUtf8(path), path, new()) is SpecSequence list
+        return SpecFile.ReadBytes(path, new()) is { } bytes && JsonSpecReader.Read(bytes, path, new()) is SpecSequence list
             ? [ConfigLayer.OfCommandLine([("telemetry", ConfigText.Json(list), path)])]
             : ConfigSources.LayersOf(path);
     }

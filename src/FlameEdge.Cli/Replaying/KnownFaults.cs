@@ -14,7 +14,9 @@ internal static class KnownFaults
     {
         var rows = setup.Rows;
         var notes = setup.Notes;
-        var listed = request.Faults is { } path ? FaultFile.Read(path, setup.Plan.Devices, request.Recording.Zone, notes) : null;
+        var listed = request.Faults is { } path
+            ? FaultFile.Read(path, setup.Plan.Devices, request.Recording.Zone, notes, request.Recording.Csv.Encoding)
+            : null;
         var labelled = request.Recording.Label is null ? null : LabelledFaults.Of(rows, setup.Plan.Dataset.Classes.FirstOrDefault(), notes);
         if (listed is null && labelled is null)
         {

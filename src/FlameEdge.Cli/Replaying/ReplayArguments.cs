@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
@@ -37,6 +38,7 @@ internal sealed class ReplayArguments
         "MARK",
         "decimal mark of the files, if their numbers can be read in two ways"
     );
+    private readonly Option<string?> _encoding = EncodingOption.Create();
     private readonly Option<string[]> _missing = Several("--missing", "TEXT", "further texts or numbers that mark a missing value");
     private readonly Option<string?> _telemetry = One(
         "--telemetry",
@@ -94,6 +96,7 @@ internal sealed class ReplayArguments
             _timeFormat,
             _zone,
             _decimal,
+            _encoding,
             _missing,
             _telemetry,
             _dataset,
@@ -130,7 +133,12 @@ internal sealed class ReplayArguments
             Time = parsed.GetValue(_time) ?? [],
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Zone = parsed.GetValue(_zone) is { } zone ? ZoneOf(zone) : null,
-            Csv = new() { DecimalMark = parsed.GetValue(_decimal)?[0], Missing = parsed.GetValue(_missing) ?? [] },
+            Csv = new()
+            {
+                DecimalMark = parsed.GetValue(_decimal)?[0],
+                Missing = parsed.GetValue(_missing) ?? [],
+                Encoding = parsed.GetValue(_encoding),
+            },
         };
         string[] rate = parsed.GetValue(_rate) is { } text ? [$"alarm.falseAlarmsPerWeek={text}"] : [];
         return new(recording, parsed.GetValue(_out) ?? Path.Combine("out", SafeName.From(RecordingFile.DeviceOf(files[0])) ?? "watch"))

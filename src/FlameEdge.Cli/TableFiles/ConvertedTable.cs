@@ -55,6 +55,7 @@ internal sealed class ConvertedTable(string path) : IDisposable
             {
                 Separator = table.Separator ?? spec.Separator,
                 DecimalMark = table.HasPoints && spec.DecimalMark == ',' ? null : spec.DecimalMark,
+                Encoding = table.Separator is null ? spec.Encoding : null,
             };
 
         public override int Read(Span<byte> buffer)

@@ -21,7 +21,7 @@ internal static class JobJsonVerb
             "json",
             "Write a job as JSON, the form that agents read. Relative paths start at the folder where you put the file."
         );
-        var arguments = new JobArguments(verb, jobs);
+        var arguments = new JobArguments(verb, jobs).WithEncoding();
         verb.SetAction(parsed =>
         {
             var reading = arguments.ReadWhole(parsed, programs: null);

@@ -16,7 +16,7 @@ internal static class JobSubmitVerb
     public static Command Create(JobSource jobs)
     {
         var verb = new Command("submit", "Submit a job to a controller, which runs it on its fleet.");
-        var job = new JobArguments(verb, jobs);
+        var job = new JobArguments(verb, jobs).WithEncoding();
         var asking = new OperatorArguments(verb);
         var watch = new Option<bool>("--watch") { Description = "show the progress until the job is over" };
         var withData = new Option<bool>("--with-data") { Description = "also send the data files, to the gateways that learn from them" };

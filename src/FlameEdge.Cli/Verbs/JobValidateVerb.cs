@@ -20,7 +20,7 @@ internal static class JobValidateVerb
     public static Command Create(HostParts parts, JobSource jobs)
     {
         var verb = new Command("validate", "Check a job, its data and its model without running it.");
-        var arguments = new JobArguments(verb, jobs, "table", "json");
+        var arguments = new JobArguments(verb, jobs, "table", "json").WithEncoding();
         verb.SetAction(
             (parsed, cancellationToken) =>
             {

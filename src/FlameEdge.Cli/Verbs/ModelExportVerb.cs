@@ -26,7 +26,7 @@ internal static class ModelExportVerb
             "export",
             "Write a predictor as a C header for microcontrollers, or the model of a job or a training file as plain ONNX for inference."
         );
-        var arguments = new JobArguments(verb, jobs);
+        var arguments = new JobArguments(verb, jobs).WithEncoding();
         arguments.DescribePath("; or an ONNX file, which for a C header is the predictor.onnx of a run");
         var parameters = new Option<string?>("--parameters")
         {

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Running;
+using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Maps;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
@@ -12,6 +13,7 @@ using FlameEdge.Live.Playing.Reading.Exports;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -55,30 +57,26 @@ internal static class ModelPredictVerb
             Description = "for a model of good parts: a new folder for each picture with its unusual places marked",
             HelpName = "FOLDER",
         };
+        var encoding = EncodingOption.Create();
         var thresholds = ThresholdOption.Create();
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
         verb.Add(rows);
-        verb.Add(format);
-        verb.Add(like);
-        verb.Add(mark);
-        verb.Add(times);
-        verb.Add(maps);
-        verb.Add(thresholds);
+        Array.ForEach<Option>([format, like, mark, encoding, times, maps, thresholds], verb.Add);
         verb.SetAction(parsed =>
         {
             using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
             var limits = ThresholdOption.Read(parsed.GetValue(thresholds), predictor);
             var drawn = parsed.GetValue(maps) is { } folder ? new PredictedMaps(predictor, folder) : null;
-            var decimalMark = parsed.GetValue(mark)?[0];
+            var given = new CsvSpec { DecimalMark = parsed.GetValue(mark)?[0], Encoding = parsed.GetValue(encoding) };
             using var tables = new TemporaryTables(ExportUse.Learning);
-            var options = OptionsOf(predictor.Description, decimalMark, parsed.GetValue(times));
+            var options = OptionsOf(predictor.Description, given, parsed.GetValue(times));
             string TableOf(string path) =>
                 MeasuredSamples.AreIn(path) ? path : PlainTable(tables, path, options, predictor.Description.Csv);
-            var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
+            var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, given);
             var prediction = new FilePrediction(predictor, file, limits);
-            prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
+            prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, given);
             drawn?.Follow(prediction);
             var output = parsed.InvocationConfiguration.Output;
             var error = parsed.InvocationConfiguration.Error;
@@ -124,7 +122,7 @@ internal static class ModelPredictVerb
     }
 
     // A model that has learned from the export's own columns gets the file as it is.
-    private static RecordingOptions OptionsOf(DataDescription model, char? decimalMark, string? timeFormat) =>
+    private static RecordingOptions OptionsOf(DataDescription model, CsvSpec given, string? timeFormat) =>
         new([])
         {
             Fields =
@@ -133,7 +131,7 @@ internal static class ModelPredictVerb
                 .. model.Window?.Columns ?? [],
             ],
             Label = model.Label ?? (model.Measured is [var first, ..] ? first.Column : null),
-            Csv = new() { DecimalMark = decimalMark, Missing = model.Missing ?? [] },
+            Csv = given with { Missing = model.Missing ?? [] },
             TimeFormat = TimeFormat.Of(timeFormat),
         };
 

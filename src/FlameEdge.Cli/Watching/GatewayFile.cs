@@ -6,6 +6,7 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Settings;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -46,7 +47,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
 
     private byte[] Content => Files.Read(IsDamaged ? folder.GoodAgentFile : Path) ?? [];
 
-    private string Text => Encoding.UTF8.GetString(JsonFile.ToUtf8(Content));
+    private string Text => TextFile.Decode(Content);
 
     private string Remedy =>
         Files.Exists(folder.GoodAgentFile)
@@ -142,6 +143,10 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
             return JsonNode.Parse(Text, documentOptions: s_lenient) as JsonObject
                 ?? throw new TopologyException($"{Path} must be a JSON object; {Remedy}");
         }
+        catch (DecoderFallbackException)
+        {
+            throw new TopologyException($"{Path} is not a text in UTF-8; save the file as UTF-8");
+        }
         catch (JsonException error)
         {
             throw new TopologyException($"{Path} cannot be read: {error.Message.TrimEnd('.')}; {Remedy}");
@@ -215,8 +220,19 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     }
 
     // A failing card leaves a file empty, or fills a part with zeros or ones. A person's mistake looks different.
-    private static bool IsDamage(byte[]? content) =>
-        content is not null && JsonFile.ToUtf8(content) is var text && (text.Length == 0 || text.AsSpan().ContainsAny((byte)0, (byte)0xFF));
+    private static bool IsDamage(byte[]? content)
+    {
+        try
+        {
+            return content is not null
+                && TextFile.Decode(content) is var text
+                && (text.Length == 0 || text.Contains('\0', StringComparison.Ordinal));
+        }
+        catch (DecoderFallbackException)
+        {
+            return content.AsSpan().ContainsAny((byte)0, (byte)0xFF);
+        }
+    }
 
     // One line for each key, and for each item of a list.
     private static string TextOf(JsonObject settings) =>

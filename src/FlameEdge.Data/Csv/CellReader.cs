@@ -20,7 +20,7 @@ internal sealed class CellReader : IDisposable
         _file = SourceFile.Guarded(path, () => folder.Open(path));
         Stream? converted = SourceFile.Guarded(path, () => ConvertedText.Converter?.Invoke(_file, path));
         _unpacked = converted ?? (path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file);
-        _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);
+        _records = new CsvRecords(CsvText.Open(_unpacked, path, form.Encoding), form.Separator, path);
     }
 
     /// <summary>Starts before the first of these records, and disposes them at the end.</summary>

@@ -20,6 +20,9 @@ internal sealed record CsvForm(
     IReadOnlyList<DataText> Notes
 )
 {
+    /// <inheritdoc cref="Topology.CsvSpec.Encoding"/>
+    public string? Encoding { get; init; }
+
     /// <summary>False if the columns are named by their position.</summary>
     public bool HasHeader { get; init; } = true;
 

@@ -100,7 +100,7 @@ internal sealed class CsvTable
     /// <summary>All column names of the file, in its order; empty for a column without one.</summary>
     public IReadOnlyList<string> Columns { get; }
 
-    /// <summary>Notes on the lines that were skipped and on the file's encoding.</summary>
+    /// <summary>Notes on the lines that were skipped, and on what a conversion left out.</summary>
     public IReadOnlyList<DataText> Notes => _notes;
 
     /// <summary>The approximate memory of the table, in bytes.</summary>
@@ -141,7 +141,7 @@ internal sealed class CsvTable
     public static long ReadParts(string path, CsvColumns columns, CsvSpec spec, CsvForm form, int rows, Action<CsvTable> take) =>
         SourceFile.Read(DataFolder.Everywhere, path, (stream, _) =>
         {
-            using var text = new CsvText(stream, path);
+            using var text = CsvText.Open(stream, path, form.Encoding);
             using var records = new CsvRecords(text, form.Separator, path);
             for (var count = 0L; ; count += rows)
             {
@@ -217,7 +217,8 @@ internal sealed class CsvTable
     public SharedCells Shared => field ??= new(this);
 
     /// <summary>A cache key that differs whenever files are read differently.</summary>
-    public static string KeyOf(CsvSpec spec) => $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{CsvColumns.Joined(spec.Missing)}";
+    public static string KeyOf(CsvSpec spec) =>
+        $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{spec.Encoding}|{CsvColumns.Joined(spec.Missing)}";
 
     /// <summary>A column read as numbers; null if the file has none of this name.</summary>
     public NumberColumn? Numbers(string column) => _numbers.GetValueOrDefault(column) ?? _numbers.GetValueOrDefault(NameLike(column));
@@ -261,35 +262,25 @@ internal sealed class CsvTable
 
     private static CsvForm FormOf(Stream stream, string path, CsvSpec spec, IEnumerable<string> asked)
     {
-        using var text = new CsvText(stream, path);
+        spec = (stream as ConvertedText)?.Adjust(spec) ?? spec;
+        using var text = CsvText.Open(stream, path, spec.Encoding);
 
         // A new array of this size for each of thousands of small files would cause many full collections.
         using var rented = MemoryPool<char>.Shared.Rent(FormFinder.StartChars);
         var start = rented.Memory.Span[..FormFinder.StartChars];
-        var length = 0;
-        while (length < start.Length && text.Read(start[length..]) is > 0 and var read)
-        {
-            length += read;
-        }
-
-        return FormFinder.Find(
-            path,
-            new string(start[..length]),
-            length < start.Length,
-            (stream as ConvertedText)?.Adjust(spec) ?? spec,
-            asked
-        );
+        var length = text.ReadBlock(start);
+        return FormFinder.Find(path, new string(start[..length]), length < start.Length, spec, asked) with { Encoding = spec.Encoding };
     }
 
     private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form, int step)
     {
-        using var text = new CsvText(stream, path);
+        using var text = CsvText.Open(stream, path, form.Encoding);
         using var records = new CsvRecords(text, form.Separator, path);
         var table = new CsvTable(path, columns, form, spec);
         table.ReadRows(records, form, step);
-        if (text.Warning is { } warning)
+        if (stream is ConvertedText { Note: { } note })
         {
-            table._notes.Add(warning);
+            table._notes.Add(note);
         }
 
         return table;

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Topology.Reading;
@@ -45,9 +44,10 @@ internal sealed class JsonRows
     /// <exception cref="DatasetException">
     /// The file is missing, too large or malformed, or holds something other than rows of numbers and texts.
     /// </exception>
-    public static JsonRows Read(string path)
+    public static JsonRows Read(string path, string? encoding = null)
     {
-        var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(JsonFile.ToUtf8(BytesOf(stream, path)), path));
+        var named = CsvText.EncodingOf(encoding, path);
+        var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(TextFile.Decode(BytesOf(stream, path), named), path));
         return rows._rows.Count > 0
             ? rows
             : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
@@ -65,10 +65,10 @@ internal sealed class JsonRows
         return new CsvRecords(new StringReader(text.ToString()), ',', _path) { Lines = _lines };
     }
 
-    private static JsonRows Parsed(byte[] utf8, string path)
+    private static JsonRows Parsed(string text, string path)
     {
         var rows = new JsonRows(path);
-        rows.Parse(utf8);
+        rows.Parse(Encoding.UTF8.GetBytes(text));
         return rows;
     }
 
@@ -93,11 +93,6 @@ internal sealed class JsonRows
 
     private void Parse(byte[] utf8)
     {
-        if (!Utf8.IsValid(utf8))
-        {
-            throw SourceFile.Fault(_path, "this is not a text in UTF-8; save the file as UTF-8");
-        }
-
         var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
         var budget = ReadingBudget.Current;
         var checkedCells = 0L;

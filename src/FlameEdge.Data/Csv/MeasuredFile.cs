@@ -116,15 +116,20 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// file is unpacked.
     /// </param>
     /// <param name="description">The data that the model was learned from.</param>
-    /// <param name="decimalMark">The file's decimal mark; null to find it.</param>
+    /// <param name="given">The file's decimal mark and encoding; null for neither.</param>
     /// <exception cref="DatasetException">
     /// The file is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
     /// </exception>
-    public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
+    public static MeasuredFile Read(string path, DataDescription description, CsvSpec? given = null)
     {
         RequireRows(path, description);
-        var plain = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
-        var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
+        var plain = new CsvSpec
+        {
+            Missing = description.Missing ?? [],
+            DecimalMark = given?.DecimalMark,
+            Encoding = given?.Encoding,
+        };
+        var json = JsonRows.IsOne(path) ? JsonRows.Read(path, plain.Encoding) : null;
         var (spec, form) = json is null ? LearnedForm.Of(path, description, plain) : (plain, json.Form);
         var present = new ColumnNames(form.Names);
         var window = WindowFor(description, present);

@@ -59,15 +59,15 @@ internal sealed class MeasuredSamples : IMeasuredRows
         Directory.Exists(path) || SampleFormats.OfFile(path) is not null || SampleFormats.OfUnread(path) is not null;
 
     /// <summary>Reads a table, an npz file, a picture, a recording, or a folder of pictures or recordings.</summary>
-    /// <param name="decimalMark">A table's decimal mark; null to find it.</param>
+    /// <param name="given">A table's decimal mark and encoding; null for neither.</param>
     /// <exception cref="DatasetException">The path is missing or broken, or holds other data than the model takes.</exception>
-    public static IMeasuredRows Read(string path, DataDescription description, char? decimalMark = null) =>
+    public static IMeasuredRows Read(string path, DataDescription description, CsvSpec? given = null) =>
         AreIn(path)
             ? new MeasuredSamples(
                 SampleSources.Open(SourceOf(path, description), new SharedCache(0), UseFor(path, description)),
                 description
             )
-            : MeasuredFile.Read(path, description, decimalMark);
+            : MeasuredFile.Read(path, description, given);
 
     /// <inheritdoc/>
     public MeasuredRows Rows(int first, int count)

@@ -118,7 +118,8 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
             : [.. members.Except(options.Ignore, StringComparer.OrdinalIgnoreCase)];
 
     // The rows have no separator and no header.
-    private static bool IsOfColumns(string key) => s_keys.Contains(key.Split('.')[0]) && key is not ("csv.separator" or "csv.header");
+    private static bool IsOfColumns(string key) =>
+        s_keys.Contains(key.Split('.')[0]) && key is not ("csv.separator" or "csv.header" or "csv.encoding");
 
     private static ArgumentException Wrong(string message, string parameter = "options") => new(message, parameter);
 }

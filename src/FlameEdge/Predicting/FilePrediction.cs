@@ -6,6 +6,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Rounds;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Predicting;
 
@@ -107,11 +108,11 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
 
     /// <summary>Computes the mean and deviation from a file, if the model learned with local standardization.</summary>
     /// <exception cref="DatasetException">The file is missing or broken, or a file is named although the model needs none.</exception>
-    public void Standardize(string? like, char? decimalMark)
+    public void Standardize(string? like, CsvSpec? given)
     {
         if (predictor.Description.Standardize == "local")
         {
-            var known = like is null ? file : MeasuredSamples.Read(like, predictor.Description, decimalMark);
+            var known = like is null ? file : MeasuredSamples.Read(like, predictor.Description, given);
             predictor.StandardizeBy(Batches(known).Select(batch => known.Rows(batch.First, batch.Count)));
             FewRows =
                 like is null && file.Count is > 0 and < LeastForFigures

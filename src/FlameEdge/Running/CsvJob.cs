@@ -122,10 +122,10 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     /// <summary>The job, ready to run.</summary>
     /// <exception cref="TopologyException">The job is invalid. The message has one line for each problem.</exception>
-    public JobSpec Read()
+    public JobSpec Read(string? encoding = null)
     {
         var problems = new SpecProblems();
-        return JobReader.Read(Tree(), Directory.GetCurrentDirectory(), [], null, problems)
+        return JobReader.Read(Tree(), Directory.GetCurrentDirectory(), [], null, new KindCatalog(), problems, encoding: encoding)
             ?? throw new TopologyException(string.Join('\n', problems.All));
     }
 

@@ -56,6 +56,41 @@ public class JobLifeTests
         Assert.Equal((JobPhase.Failed, "no quorum"), (fleet.Status().State, fleet.Status().Reason));
     }
 
+    [Theory]
+    [InlineData(false, """{"encoding":"windows-1252"}""", true)]
+    [InlineData(true, """{"encoding":"windows-1252"}""", true)]
+    [InlineData(true, """{"encoding":"windows-1252","header":2}""", false)]
+    public void A_job_that_only_gets_an_encoding_goes_on_with_its_run(bool hasFailed, string csv, bool goesOn)
+    {
+        static string Job(string more) =>
+            ScriptedFleet.Job(datasets: $$"""[{"name":"d-0","path":"a.csv","label":"state"{{more}}},{"name":"d-1"}]""");
+        var fleet = ScriptedFleet.TwoAgents();
+        fleet.Wish("demo", Job(""));
+        fleet.Review();
+        ReportAll(fleet, WorkPhase.Running);
+        fleet.Review();
+        var before = fleet.TaskOf("a")!.Jobs[0];
+        if (hasFailed)
+        {
+            ReportAll(fleet, WorkPhase.Done);
+            fleet.PostOfJob(
+                "demo",
+                TopAgent(fleet),
+                BulletinKind.State,
+                """{"state":"failed","round":1,"rounds":5,"reason":"no quorum"}"""
+            );
+            Assert.Equal(JobPhase.Failed, fleet.Review().Status().State);
+        }
+
+        fleet.Wish("demo", Job($",\"csv\":{csv}"));
+        fleet.Review().Pass(1);
+
+        var after = fleet.TaskOf("a")!.Jobs[0];
+        Assert.NotEqual(JobPhase.Failed, fleet.Status().State);
+        Assert.Equal(goesOn, after.Generation == before.Generation);
+        Assert.Contains("windows-1252", fleet.Documents[after.Document].Text.GetRawText(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_same_text_twice_runs_once_and_another_text_is_refused_with_what_differs()
     {

@@ -89,27 +89,6 @@ public class FormTests : TemporaryFiles
         }
     }
 
-    [Fact]
-    public void Windows_1252_is_read_with_the_line_where_it_begins()
-    {
-        var source = Source([
-            .. Encoding.ASCII.GetBytes("a,state\n1,steht\n2,l"),
-            0xE4,
-            .. Encoding.ASCII.GetBytes("uft "),
-            0x80,
-            (byte)'\n',
-        ]);
-
-        var report = new DatasetLoader().Survey(ReferenceSpecs.Dataset(source));
-
-        Assert.Equal(["läuft €", "steht"], report.Classes.Select(found => found.Name));
-        Assert.Contains(
-            "data.csv:3: the text is not UTF-8 and is read as Windows-1252",
-            Assert.Single(report.Warnings),
-            StringComparison.Ordinal
-        );
-    }
-
     [Theory]
     [InlineData("PK\u0003\u0004 [Content_Types].xml", "an Excel workbook (.xlsx)")]
     [InlineData("PK\u0003\u0004 press.csv", "a zip archive")]

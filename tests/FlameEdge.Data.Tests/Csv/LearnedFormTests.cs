@@ -33,12 +33,13 @@ public class LearnedFormTests : TemporaryFiles
                     var random = new Random(seed);
                     float[] values = [.. Enumerable.Range(0, 2 * (30 + count)).Select(_ => random.Next(-400, 400) / 4f)];
                     var csv = flags[3] || separator == "~" || head == "groups,names" ? form.Stated : new();
-                    var model = Learn(Bytes(form.Text(values[..60])), form.Names[^1], csv);
+                    var named = encoding.Equals(Encoding.Latin1) ? "latin1" : null;
+                    var model = Learn(Bytes(form.Text(values[..60])), form.Names[^1], csv with { Encoding = named });
 
                     Assert.Equal(30, model.Rows);
-                    Assert.Equal(values[60..], Read(Bytes(form.Text(values[60..])), model));
+                    Assert.Equal(values[60..], Read(Bytes(form.Text(values[60..])), model, named));
                     var plain = $"{string.Join(',', form.Names)}\n{new Form(",", "", false, false, "\n").Text(values[60..])}";
-                    Assert.Equal(values[60..], Read(Bytes(plain), model));
+                    Assert.Equal(values[60..], Read(Bytes(plain), model, named));
 
                     byte[] Bytes(string text) => [.. encoding.GetPreamble(), .. encoding.GetBytes(text)];
                 },
@@ -90,9 +91,9 @@ public class LearnedFormTests : TemporaryFiles
         return DescriptionText.ReadDescription(DescriptionText.Write(DataDescription.Of([report])));
     }
 
-    private float[] Read(byte[] file, DataDescription model)
+    private float[] Read(byte[] file, DataDescription model, string? encoding = null)
     {
-        var rows = MeasuredFile.Read(Write("new.csv", file), model);
+        var rows = MeasuredFile.Read(Write("new.csv", file), model, new() { Encoding = encoding });
         Assert.Equal(rows.Count, rows.Cells().Count());
         return rows.Rows(0, rows.Count).Numbers;
     }

@@ -30,7 +30,7 @@ public class LineEndTests
         foreach (var rows in Shifted(end))
         {
             byte[] mark = encoding == "utf-16" ? bytes.GetPreamble() : [];
-            using var text = new CsvText(new MemoryStream([.. mark, .. bytes.GetBytes(TextOf(rows, separator))]), "data.csv");
+            using var text = CsvText.Open(new MemoryStream([.. mark, .. bytes.GetBytes(TextOf(rows, separator))]), "data.csv", encoding);
             RequireRows(rows, text, separator);
         }
     }
@@ -82,22 +82,6 @@ public class LineEndTests
         {
             using var reader = new CsvReader(new MemoryStream(Encoding.UTF8.GetBytes($"a\n{new string('1', length)}{end}2\n")), "data.csv");
             Assert.Contains("carriage return", Assert.Throws<DatasetException>(() => reader.Read()).Message, StringComparison.Ordinal);
-        }
-    }
-
-    [Theory]
-    [InlineData("\n", 4)]
-    [InlineData("\r\n", 4)]
-    [InlineData("\r", 4)]
-    [InlineData("\r\r\n", 7)]
-    public void The_warning_about_an_encoding_counts_lines_as_the_records_do(string end, int line)
-    {
-        foreach (var size in Enumerable.Range(1, 6))
-        {
-            using var text = new CsvText(new MemoryStream(Encoding.Latin1.GetBytes($"a{end}bb{end}ccc{end}\u00e9{end}")), "data.csv");
-            while (text.Read(new char[size]) > 0) { }
-
-            Assert.StartsWith($"data.csv:{line}:", text.Warning?.Whole, StringComparison.Ordinal);
         }
     }
 

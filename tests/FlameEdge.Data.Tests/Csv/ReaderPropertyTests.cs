@@ -58,7 +58,11 @@ public class ReaderPropertyTests
                 (characters, encoding, size) =>
                 {
                     var expected = string.Concat(characters);
-                    using var text = new CsvText(new MemoryStream([.. encoding.GetPreamble(), .. encoding.GetBytes(expected)]), "data.csv");
+                    using var text = CsvText.Open(
+                        new MemoryStream([.. encoding.GetPreamble(), .. encoding.GetBytes(expected)]),
+                        "data.csv",
+                        null
+                    );
                     var read = new StringBuilder();
                     var piece = new char[size];
                     while (text.Read(piece) is > 0 and var count)

@@ -31,6 +31,7 @@ internal static class JobReader
     /// <param name="kinds">The program's custom kinds.</param>
     /// <param name="problems">Receives problems and notes.</param>
     /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
+    /// <param name="encoding">The encoding of each table whose dataset names none.</param>
     public static JobSpec? Read(
         SpecNode root,
         string folder,
@@ -38,7 +39,8 @@ internal static class JobReader
         IReadOnlySet<string>? programs,
         KindCatalog kinds,
         SpecProblems problems,
-        IReadOnlySet<RoleName>? rolesHere = null
+        IReadOnlySet<RoleName>? rolesHere = null,
+        string? encoding = null
     )
     {
         if (root is not SpecMapping file)
@@ -49,6 +51,7 @@ internal static class JobReader
 
         SpecOverrides.Apply(file, overrides, JobKeys.Job, problems);
         Parameters.Replace(file, problems);
+        CsvFormReader.NameEncoding(file, encoding);
 
         // Workers of other programs may have kinds that are unknown here.
         var known = programs is null || rolesHere is not null ? kinds.AmongOthersExceptTypingErrors() : kinds;

@@ -1,3 +1,5 @@
+using FlameEdge.Files;
+
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads the <c>csv</c> settings of a dataset entry, for files whose format cannot be detected.</summary>
@@ -20,7 +22,48 @@ internal sealed class CsvFormReader(Fields dataset)
             DecimalMark = fields.OneOf("decimal", [".", ","])?[0],
             Header = fields.Text("header") is "none" ? 0 : fields.Whole("header", 1),
             Missing = [.. fields.Scalars("missing").Select(mark => mark.Text.Trim())],
+            Encoding = Encoding(fields),
         };
+    }
+
+    /// <summary>Sets <c>csv.encoding</c> in each dataset of a job that reads tables and names no encoding.</summary>
+    public static void NameEncoding(SpecMapping job, string? encoding)
+    {
+        if (encoding is null || (job["model"] as SpecMapping)?["kind"] is SpecScalar { Text: SourceSpec.OwnFormat })
+        {
+            return;
+        }
+
+        foreach (var entry in ((job["datasets"] as SpecSequence)?.Items ?? []).OfType<SpecMapping>().Where(ReadsTables))
+        {
+            if (entry["csv"] is null or SpecScalar { IsNull: true })
+            {
+                entry.Set(new(entry.Position, "csv"), new SpecMapping(entry.Position, []));
+            }
+
+            if (entry["csv"] is SpecMapping csv && csv["encoding"] is null)
+            {
+                csv.Set(new(entry.Position, "encoding"), new SpecScalar(entry.Position, encoding));
+            }
+        }
+    }
+
+    private static bool ReadsTables(SpecMapping entry)
+    {
+        var paths = entry["path"] ?? entry["paths"];
+        return (paths is SpecSequence { Items: [var first, ..] } ? first : paths) is SpecScalar path
+            && ((entry["format"] as SpecScalar)?.Text ?? SampleFormats.OfFile(path.Text) ?? "csv") == "csv";
+    }
+
+    private static string? Encoding(Fields fields)
+    {
+        var name = fields.Scalar("encoding");
+        if (name is not null && TextFile.EncodingOf(name.Text) is null)
+        {
+            fields.Wrong(name, "encoding", TextFile.WantedEncoding);
+        }
+
+        return name?.Text;
     }
 
     private static char? Separator(Fields fields)

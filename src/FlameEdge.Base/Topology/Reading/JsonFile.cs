@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
+using FlameEdge.Files;
 
 namespace FlameEdge.Topology.Reading;
 
@@ -11,20 +12,30 @@ namespace FlameEdge.Topology.Reading;
 /// </summary>
 internal static class JsonFile
 {
+    /// <summary>The message for bytes that are no text.</summary>
+    public const string NoText = "this is not a text in UTF-8; give a YAML or JSON file, and save the file as UTF-8";
+
     /// <summary>The text of a file as UTF-8 without a byte-order mark.</summary>
-    /// <exception cref="IOException">The file cannot be read.</exception>
+    /// <exception cref="IOException">The file cannot be read, or is in another encoding.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not read the file.</exception>
     public static byte[] ReadUtf8(string path) => ToUtf8(File.ReadAllBytes(path));
 
-    /// <summary>Converts a text to UTF-8 without a byte-order mark. Text without a mark is returned unchanged.</summary>
-    public static byte[] ToUtf8(byte[] text) =>
-        text switch
+    /// <summary>Converts the content of a file to UTF-8 without a byte-order mark.</summary>
+    /// <exception cref="IOException">It is in another encoding.</exception>
+    public static byte[] ToUtf8(byte[] content)
+    {
+        try
         {
-            [0xEF, 0xBB, 0xBF, ..] => text[3..],
-            [0xFF, 0xFE, ..] => Encoding.Convert(Encoding.Unicode, Encoding.UTF8, text, 2, text.Length - 2),
-            [0xFE, 0xFF, ..] => Encoding.Convert(Encoding.BigEndianUnicode, Encoding.UTF8, text, 2, text.Length - 2),
-            _ => text,
-        };
+            return Encoding.UTF8.GetBytes(TextFile.Decode(content));
+        }
+        catch (DecoderFallbackException error)
+        {
+            throw new IOException(NoText, error);
+        }
+    }
+
+    /// <summary>True for valid UTF-8 without zero bytes.</summary>
+    public static bool IsText(ReadOnlySpan<byte> bytes) => !bytes.Contains((byte)0) && Utf8.IsValid(bytes);
 
     /// <summary>Reads a file as strict JSON for a serializer. Comments and trailing commas are removed, and 8.0 becomes 8.</summary>
     /// <exception cref="JsonException">The text is not JSON. The message names the line.</exception>
@@ -38,9 +49,9 @@ internal static class JsonFile
     /// <exception cref="JsonException">The text is not JSON. The message names the line.</exception>
     public static byte[] ToStrict(ReadOnlySpan<byte> text)
     {
-        if (FaultOf(text) is { } fault)
+        if (!IsText(text))
         {
-            throw new JsonException(fault.Line > 0 ? $"line {fault.Line}: {fault.Message}." : $"{fault.Message}.");
+            throw new JsonException($"{NoText}.");
         }
 
         var strict = new ArrayBufferWriter<byte>(text.Length + 1);
@@ -111,29 +122,4 @@ internal static class JsonFile
     // Python and spreadsheets write whole numbers as 8.0, which a serializer rejects for an integer.
     private static ReadOnlySpan<byte> WithoutEmptyDecimals(ReadOnlySpan<byte> number) =>
         number.IndexOf((byte)'.') is var point and > 0 && !number[(point + 1)..].ContainsAnyExcept((byte)'0') ? number[..point] : number;
-
-    /// <summary>The reason why the bytes are not UTF-8 text, with its line (0 for the whole text); null for valid text.</summary>
-    public static (int Line, string Message)? FaultOf(ReadOnlySpan<byte> text)
-    {
-        if (text.Contains((byte)0))
-        {
-            return (0, "this is not a text in UTF-8; give a YAML or JSON file");
-        }
-
-        if (Utf8.IsValid(text))
-        {
-            return null;
-        }
-
-        var at = 0;
-        while (Rune.DecodeFromUtf8(text[at..], out _, out var length) == OperationStatus.Done)
-        {
-            at += length;
-        }
-
-        return (
-            text[..at].Count((byte)'\n') + 1,
-            $"a character here is not UTF-8 (0x{text[at]:X2}), as in files saved as Windows-1252 or \"ANSI\"; save the file as UTF-8"
-        );
-    }
 }

@@ -61,9 +61,9 @@ internal static class JsonSpecReader
             utf8 = utf8[Encoding.UTF8.Preamble.Length..];
         }
 
-        if (JsonFile.FaultOf(utf8) is { } fault)
+        if (!JsonFile.IsText(utf8))
         {
-            problems.Add(new SpecPosition(file, fault.Line, 1), fault.Message);
+            problems.Add(new SpecPosition(file), JsonFile.NoText);
             return;
         }
 

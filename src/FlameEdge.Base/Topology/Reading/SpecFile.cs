@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads the bytes of a job's files. A failure is reported as a problem with the file's name, and is never thrown.</summary>
@@ -23,6 +25,10 @@ internal static class SpecFile
         catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             problems.Add(new SpecPosition(path), "the file does not exist; check the path");
+        }
+        catch (IOException exception) when (exception.InnerException is DecoderFallbackException)
+        {
+            problems.Add(new SpecPosition(path), exception.Message);
         }
         catch (Exception exception)
             when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)

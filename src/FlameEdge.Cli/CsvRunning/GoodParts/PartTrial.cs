@@ -53,7 +53,7 @@ internal sealed class PartTrial(IReadOnlyList<PartFolders> sites)
         }
 
         var prediction = new FilePrediction(predictor, files);
-        prediction.Standardize(predictor.Description.Standardize == "local" ? site.Learned : null, decimalMark: null);
+        prediction.Standardize(predictor.Description.Standardize == "local" ? site.Learned : null, given: null);
         var above = site.ClassAbove(test);
         foreach (var (at, row) in prediction.Rows().Index())
         {

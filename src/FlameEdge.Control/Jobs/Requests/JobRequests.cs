@@ -191,6 +191,15 @@ internal sealed class JobRequests(
         var (job, _, request) = submission;
         var text = request.Text!.Value; // A submission always has a text.
         var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
+        if (
+            known is { Record: { Outcome: JobPhase.Failed, Wish: not DesiredState.Delete } failed }
+            && SubmissionChecks.OnlyNamesEncoding(failed, request)
+        )
+        {
+            // The run has probably failed for lack of the encoding, and a new run would lose its rounds.
+            known.Reopen(now);
+        }
+
         if (known is { IsOver: false, Record: var record })
         {
             record.Wish = DesiredState.Run;

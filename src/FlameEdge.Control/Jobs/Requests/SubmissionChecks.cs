@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
@@ -87,9 +88,32 @@ internal static class SubmissionChecks
     /// <summary>True if the request has the same text and files as the stored job.</summary>
     public static bool IsSame(JobRecord record, DesiredJob wish) =>
         JsonNode.DeepEquals(JsonObject.Create(record.Text), JsonObject.Create(wish.Text!.Value)) // A submission always has a text.
-        && record
+        && HasSameFiles(record, wish);
+
+    /// <summary>True if the request differs from the stored job, but only in the encoding of its tables.</summary>
+    public static bool OnlyNamesEncoding(JobRecord record, DesiredJob wish) =>
+        !IsSame(record, wish)
+        && HasSameFiles(record, wish)
+        && JsonNode.DeepEquals(WithoutEncodings(record.Text), WithoutEncodings(wish.Text!.Value)); // A submission always has a text.
+
+    private static bool HasSameFiles(JobRecord record, DesiredJob wish) =>
+        record
             .Files.OrderBy(file => file.Key, StringComparer.Ordinal)
             .SequenceEqual((wish.Files ?? new Dictionary<string, string>()).OrderBy(file => file.Key, StringComparer.Ordinal));
+
+    private static JsonObject? WithoutEncodings(JsonElement text)
+    {
+        var job = JsonObject.Create(text);
+        foreach (var entry in (job?["datasets"] as JsonArray ?? []).OfType<JsonObject>())
+        {
+            if (entry["csv"] is JsonObject csv && csv.Remove("encoding") && csv.Count == 0)
+            {
+                entry.Remove("csv");
+            }
+        }
+
+        return job;
+    }
 
     // A missing built-in engine is no error, because an agent that has it may connect later.
     private static (string Family, string Kind, string Title)? MissingKind(JobSpec job, IReadOnlyCollection<string> kinds) =>

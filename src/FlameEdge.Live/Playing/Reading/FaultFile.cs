@@ -20,10 +20,18 @@ internal static class FaultFile
     /// <param name="devices">The recording's devices.</param>
     /// <param name="zone">The zone of times that name none; null for UTC.</param>
     /// <param name="notes">Receives notes on the assumptions made.</param>
+    /// <param name="encoding">The file's encoding; null for UTF-8.</param>
     /// <exception cref="DatasetException">The file is broken, or a fault has no time or ends before it begins.</exception>
-    public static IReadOnlyList<KnownFault> Read(string path, IReadOnlyList<string> devices, TimeZoneInfo? zone, ICollection<string> notes)
+    public static IReadOnlyList<KnownFault> Read(
+        string path,
+        IReadOnlyList<string> devices,
+        TimeZoneInfo? zone,
+        ICollection<string> notes,
+        string? encoding = null
+    )
     {
-        var table = CsvTable.Read(DataFolder.Everywhere, path, new([From, To], [Device, From, To, What], [], FindNumbers: false), new());
+        var columns = new CsvColumns([From, To], [Device, From, To, What], [], FindNumbers: false);
+        var table = CsvTable.Read(DataFolder.Everywhere, path, columns, new() { Encoding = encoding });
         if (Array.Find([From, To], column => !table.Has(column)) is { } lacking)
         {
             throw SourceFile.Fault(path, $"there is no column '{lacking:shown}'; the file needs the header device,from,to,what");

@@ -53,28 +53,24 @@ internal sealed record ConfigSources
     {
         file = Path.GetFullPath(file);
         var layers = new List<ConfigLayer>();
-        if (content is not null)
+        if (content is not null || !mayBeMissing || System.IO.File.Exists(file))
         {
-            layers.Add(ConfigLayer.OfJson("file", file, JsonFile.ToUtf8(content)));
-        }
-        else if (!mayBeMissing || System.IO.File.Exists(file))
-        {
-            Add("file", file);
+            Add("file", file, content);
         }
 
         var folder = Path.Combine(Path.GetDirectoryName(file) ?? "/", Path.GetFileNameWithoutExtension(file) + ".d");
         foreach (var dropIn in (Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json") : []).Order(StringComparer.Ordinal))
         {
-            Add("drop-in", dropIn);
+            Add("drop-in", dropIn, given: null);
         }
 
         return layers;
 
-        void Add(string layer, string path)
+        void Add(string layer, string path, byte[]? given)
         {
             try
             {
-                layers.Add(ConfigLayer.OfJson(layer, path, JsonFile.ReadUtf8(path)));
+                layers.Add(ConfigLayer.OfJson(layer, path, JsonFile.ToUtf8(given ?? System.IO.File.ReadAllBytes(path))));
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {

@@ -37,16 +37,18 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
     /// <param name="rolesHere">
     /// The roles whose workers run in this process. Only their programs must be available. Null for all roles.
     /// </param>
+    /// <param name="encoding">The encoding of each table whose dataset names none.</param>
     public JobReading Read(
         string path,
         IReadOnlyList<string> sets,
         IReadOnlySet<string>? programs,
-        IReadOnlySet<RoleName>? rolesHere = null
+        IReadOnlySet<RoleName>? rolesHere = null,
+        string? encoding = null
     )
     {
         var found = new SpecProblems();
         var overrides = Overrides(sets, found);
-        var (job, text) = found.IsEmpty ? ReadSpec(path, overrides, programs, rolesHere, found) : default;
+        var (job, text) = found.IsEmpty ? ReadSpec(path, overrides, programs, rolesHere, encoding, found) : default;
         return new(job is null ? null : Expansion.Expand(job), found, job is null ? null : text);
     }
 
@@ -66,6 +68,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         IReadOnlyList<SpecOverride> overrides,
         IReadOnlySet<string>? programs,
         IReadOnlySet<RoleName>? rolesHere,
+        string? encoding,
         SpecProblems found
     )
     {
@@ -82,7 +85,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         {
             return IsPartOfFlame(path)
                 ? (FlameFolder.Read(Path.GetDirectoryName(path)!, overrides, programs, found, rolesHere), null)
-                : ReadFile(path, overrides, programs, rolesHere, found);
+                : ReadFile(path, overrides, programs, rolesHere, encoding, found);
         }
 
         if (FlameFolder.IsOne(path))
@@ -92,13 +95,13 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
 
         if (_names.Select(name => Path.Combine(path, name)).FirstOrDefault(File.Exists) is { } file)
         {
-            return ReadFile(file, overrides, programs, rolesHere, found);
+            return ReadFile(file, overrides, programs, rolesHere, encoding, found);
         }
 
         // The agent cannot read YAML. Trying anyway produces the message that explains what to do.
         if (Path.Combine(path, "job.yaml") is var unread && File.Exists(unread))
         {
-            return ReadFile(unread, overrides, programs, rolesHere, found);
+            return ReadFile(unread, overrides, programs, rolesHere, encoding, found);
         }
 
         found.Add(
@@ -116,6 +119,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         IReadOnlyList<SpecOverride> overrides,
         IReadOnlySet<string>? programs,
         IReadOnlySet<RoleName>? rolesHere,
+        string? encoding,
         SpecProblems found
     )
     {
@@ -125,14 +129,14 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         }
 
         var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? Path.DirectorySeparatorChar.ToString();
-        return (JobReader.Read(root, folder, overrides, programs, kinds, found, rolesHere), root);
+        return (JobReader.Read(root, folder, overrides, programs, kinds, found, rolesHere, encoding), root);
     }
 
     private SpecNode? Tree(ReadOnlySpan<byte> bytes, string path, SpecProblems found)
     {
-        if (JsonFile.FaultOf(bytes) is { } fault)
+        if (!JsonFile.IsText(bytes))
         {
-            found.Add(new SpecPosition(path, fault.Line, 1), fault.Message);
+            found.Add(new SpecPosition(path), JsonFile.NoText);
             return null;
         }
 

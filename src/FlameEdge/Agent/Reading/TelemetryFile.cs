@@ -40,7 +40,8 @@ internal static class TelemetryFile
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
             throw new TopologyException(
-                $"{path} holds no telemetry: {error.Message.ReplaceLineEndings(" ")} Give a JSON file with a list of datasets (docs/telemetry.md).",
+                $"{path} holds no telemetry: {error.Message.ReplaceLineEndings(" ").TrimEnd('.')}. "
+                    + "Give a JSON file with a list of datasets (docs/telemetry.md).",
                 error
             );
         }

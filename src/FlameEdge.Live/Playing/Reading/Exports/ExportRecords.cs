@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Live.Playing.Reading.Exports;
 
 /// <summary>The records of a long export. InfluxDB writes several tables into one file, each below a header of its own.</summary>
-internal sealed class ExportRecords(string path, CsvSpec spec, char separator, CancellationToken cancellationToken)
+internal sealed class ExportRecords(string path, CsvSpec spec, CsvForm form, CancellationToken cancellationToken)
 {
     private const int MaxLinesAboveHeader = 50;
     private const int MaxColumns = 256;
@@ -19,7 +19,7 @@ internal sealed class ExportRecords(string path, CsvSpec spec, char separator, C
     /// <summary>The columns of all headers so far.</summary>
     public IReadOnlyList<string> Columns => _columns.Names;
 
-    /// <summary>The warning about the file's encoding; null if there is none.</summary>
+    /// <summary>Names the parts that a conversion has left out; null if there are none.</summary>
     public string? Warning { get; private set; }
 
     /// <summary>Returns null if the file does not start with the header of a long export.</summary>
@@ -33,8 +33,8 @@ internal sealed class ExportRecords(string path, CsvSpec spec, char separator, C
 
         try
         {
-            var separator = CsvTable.FormOf(DataFolder.Everywhere, path, spec with { Header = 0 }).Separator;
-            var export = new ExportRecords(path, spec, separator, cancellationToken);
+            var form = CsvTable.FormOf(DataFolder.Everywhere, path, spec with { Header = 0 });
+            var export = new ExportRecords(path, spec, form, cancellationToken);
             return export.Open(export.ReadHeader) is null ? null : export;
         }
         catch (DatasetException)
@@ -101,11 +101,10 @@ internal sealed class ExportRecords(string path, CsvSpec spec, char separator, C
 
     private int[]? Open(Func<CsvRecords, int[]?> read) => SourceFile.Read(DataFolder.Everywhere, path, (stream, _) =>
         {
-            using var text = new CsvText(stream, path);
-            using var records = new CsvRecords(text, separator, path);
-            var result = read(records);
-            Warning = text.Warning?.Whole;
-            return result;
+            using var text = CsvText.Open(stream, path, form.Encoding);
+            using var records = new CsvRecords(text, form.Separator, path);
+            Warning = (stream as ConvertedText)?.Note?.Whole;
+            return read(records);
         });
 
     private int[]? ReadHeader(CsvRecords records)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using System.Text;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
@@ -43,7 +44,10 @@ internal sealed class WideTable(LongExport export)
         try
         {
             new FileInfo(path).Directory?.Create();
-            using var file = new StreamWriter(path);
+
+            // The table is read with the export's settings. The byte-order mark overrides their encoding.
+            var utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: export.Options.Csv.Encoding is not null);
+            using var file = new StreamWriter(path, append: false, utf8);
             file.Write(new string('\n', (export.Options.Csv.Header ?? 1) - 1));
             WriteLine(file, [Time, namesDevices ? Device : null, .. _names]);
             foreach (var row in RowsOf([.. series]))
