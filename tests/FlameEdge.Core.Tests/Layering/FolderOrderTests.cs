@@ -87,7 +87,10 @@ public partial class FolderOrderTests
             .Select(use => $"{use.From}/{use.Type.Name} uses {use.To}/{use.Used.Name}");
 
         var named = CoreTypes.Where(type => $"{type.Namespace}.".StartsWith($"FlameEdge.{large}.", StringComparison.Ordinal));
-        Assert.DoesNotContain(named, type => TopOf(type) is null);
+
+        // The classes that the build makes from wire.proto have no source file.
+        const string Generated = "FlameEdge.Telemetry.Payloads.Sparkplug.Wire";
+        Assert.DoesNotContain(named, type => TopOf(type) is null && !$"{type}".StartsWith(Generated, StringComparison.Ordinal));
         Assert.Empty(broken);
     }
 
