@@ -56,7 +56,7 @@ internal sealed partial class MqttChannel
             Unseen = KeepEarly,
             LagChanged = Renew,
         };
-        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed);
+        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed) { Logger = logger };
         _broker = new(session, endpoint, _presence, () => _exchange.Listeners);
         _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Listeners) : null;
         _recordTopic = session.Topics.Record(endpoint);
@@ -111,8 +111,6 @@ internal sealed partial class MqttChannel
 
     bool IPacketPort.IsReceiving => !AvoidsBroker && _session.Bulk.IsReceiving;
 
-    TimeSpan IPacketPort.Silence => AvoidsBroker ? TimeSpan.MaxValue : _session.Bulk.Silence;
-
     // All channels share half of the broker's queue for this client. The other half is for answers, and for packets that were granted
     // before another sender joined.
     (int Packets, long Bytes) IPacketPort.Room
@@ -142,6 +140,7 @@ internal sealed partial class MqttChannel
 
         _note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
         {
+            Protocol = Protocol.Number,
             Peer = IsDirect ? await _session.Direct.ListenAsync(cancellationToken) : null,
             Replica = card.Replica,
             Data = card.Data,

@@ -228,7 +228,7 @@ public sealed record SourceSpec
     /// <summary>The parts of a row's time that are features.</summary>
     internal IReadOnlyList<string> Calendar { get; init; } = [];
 
-    /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>. Releases up to 3bb77835 cannot read it.</summary>
+    /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>.</summary>
     internal bool NamesCalendar { get; init; }
 
     /// <summary>True if the model learns the later value less the present one.</summary>
@@ -236,9 +236,6 @@ public sealed record SourceSpec
 
     /// <summary>True if the changes since yesterday and in the last week are features.</summary>
     internal bool HasHistory { get; init; }
-
-    /// <summary>True if the job has the key <c>learn</c> or <c>history</c>, with any value. Releases up to 0.4.0 cannot read it.</summary>
-    internal bool NamesChange { get; init; }
 
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
@@ -312,7 +309,7 @@ public sealed record LabelSpec
     /// <summary>The most labels of a job. A gateway's score of so many stays below a megabyte or two.</summary>
     internal const int MaxCount = 256;
 
-    /// <summary>The most labels that are scored one by one in messages and tables. Older agents learn no more than these.</summary>
+    /// <summary>The most labels that are scored one by one in messages and tables.</summary>
     internal const int FewCount = 8;
 
     /// <summary>The column's name.</summary>

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry.Finding.Describing;
 
@@ -73,7 +73,7 @@ internal static class ProposalText
                     .Select(rule => $"{dataset.Name} raises an alarm when {rule.Text}.")
                     .Concat(FirstOf([.. RulesOfDevices(monitor)], dataset.Name))
             )
-            .Select(PlainText.Of);
+            .Select(static line => PlainText.Of(line));
 
     /// <summary>Writes the settings as JSON, with a line for each item.</summary>
     public static void WriteSettings(Proposal proposal, TextWriter output)
@@ -150,7 +150,7 @@ internal static class ProposalText
 
         return Text();
 
-        string Text() => string.Join(", ", shown) + (shown.Count < names.Count ? $" and {names.Count - shown.Count} more" : string.Empty);
+        string Text() => ShortList.Of(shown.Concat(names.Skip(shown.Count)), shown.Count);
     }
 
     private static string Count(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";

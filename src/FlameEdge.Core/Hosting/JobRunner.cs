@@ -133,8 +133,7 @@ internal sealed class JobRunner(JobSetup setup)
             .. setup.Workers.Select(id =>
                 setup.Plan.Find(id)
                 ?? throw new TopologyException(
-                    $"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}"
-                        + (setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)
+                    $"the job has no worker '{id}'; it has {ShortList.Of(setup.Plan.Workers.Select(worker => worker.Id), most: 8)}"
                 )
             ),
         ];
@@ -380,8 +379,7 @@ internal sealed class JobRunner(JobSetup setup)
         }
 
         var next = new StateChange(Incarnations, key, System.Text.Encoding.ASCII.GetBytes((last + 1).ToString()));
-        var hasCurrentRules = stored == 0 && !setup.HasFormerRules;
-        await setup.State.CommitAsync(hasCurrentRules ? [next, DescriptionStore.FirstStartOf(key)] : [next], cancellationToken);
+        await setup.State.CommitAsync(stored == 0 ? [next, DescriptionStore.FirstStartOf(key)] : [next], cancellationToken);
         return last + 1;
     }
 }

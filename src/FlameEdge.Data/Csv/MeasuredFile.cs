@@ -97,7 +97,7 @@ internal sealed class MeasuredFile : IMeasuredRows
                     .Numbers.Where(column => Numbers(column) is null && !_calendar.ContainsKey(column))
                     .Concat(_columns.Texts.Where(column => Texts(column) is null))
                     .Select(column =>
-                        $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."
+                        $"{Name}: there is no column '{PlainText.Short(column)}' with values; it counts as missing in each row."
                     ),
                 .. _columns
                     .Numbers.Select(Numbers)
@@ -116,15 +116,20 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// file is unpacked.
     /// </param>
     /// <param name="description">The data that the model was learned from.</param>
-    /// <param name="decimalMark">The file's decimal mark; null to find it.</param>
+    /// <param name="given">The file's decimal mark and encoding; null for neither.</param>
     /// <exception cref="DatasetException">
     /// The file is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
     /// </exception>
-    public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
+    public static MeasuredFile Read(string path, DataDescription description, CsvSpec? given = null)
     {
         RequireRows(path, description);
-        var plain = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
-        var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
+        var plain = new CsvSpec
+        {
+            Missing = description.Missing ?? [],
+            DecimalMark = given?.DecimalMark,
+            Encoding = given?.Encoding,
+        };
+        var json = JsonRows.IsOne(path) ? JsonRows.Read(path, plain.Encoding) : null;
         var (spec, form) = json is null ? LearnedForm.Of(path, description, plain) : (plain, json.Form);
         var present = new ColumnNames(form.Names);
         var window = WindowFor(description, present);
@@ -285,7 +290,7 @@ internal sealed class MeasuredFile : IMeasuredRows
             throw SourceFile.Fault(
                 path,
                 $"it lacks {absent.Length} of the model's {asked.Length} columns; "
-                    + $"there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
+                    + $"there is no '{PlainText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
             );
         }
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -13,8 +14,6 @@ internal static class DataDoubts
 {
     // Fewer copies raise the accuracy by less than this.
     private const double CopiesShare = 0.05;
-    private const int MaxNamed = 3;
-    private const int LongestName = 30;
 
     /// <summary>The warnings; none for a model of measured values and for an autoencoder.</summary>
     /// <param name="evaluation">The dataset that is scored; null if the held-out rows of all are.</param>
@@ -115,7 +114,7 @@ internal static class DataDoubts
     private static string? OfRecordings(DataDescription description, List<ScoredRows> scored) =>
         scored.Exists(static rows => rows.AreCut) ? FileDoubts.Recognized("give at least two files of each class at each site")
         : description is { Format: SampleFormats.Sound, SampleRules: SampleRules.Former } && scored.Count > 0
-            ? FileDoubts.Recognized("an older version has begun this run or takes part in it; update all, and start a new run")
+            ? FileDoubts.Recognized("an older version has begun this run; start a new run")
         : FileDoubts.Few(scored.Sum(static rows => (long)rows.Recordings));
 
     private static string? OfCopies(List<ScoredRows> scored)
@@ -129,6 +128,5 @@ internal static class DataDoubts
     }
 
     private static string Listed(List<string> names) =>
-        string.Join(", ", names.Take(MaxNamed).Select(static name => $"'{RetainedForm.Cut(name, LongestName)}'"))
-        + (names.Count > MaxNamed ? $" and {names.Count - MaxNamed} more" : string.Empty);
+        ShortList.Of(names.Select(static name => $"'{RetainedForm.Cut(name, longest: 30)}'"), most: 3);
 }

@@ -127,9 +127,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
 
         try
         {
-            return body.IsEmpty
-                ? FinishWithoutAsync("a worker above it is of an older version", cancellationToken)
-                : FinishAsync(reader.ReadResult(body, layout).Memory, cancellationToken);
+            return FinishAsync(reader.ReadResult(body, layout).Memory, cancellationToken);
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
         {
@@ -184,7 +182,8 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
         {
             WarnOnce(
                 nameof(SumsOf),
-                $"its score leaves out {Listed(dropped)}. Beside loss and accuracy, it keeps {OwnMetrics.MaxCount} finite numbers "
+                $"its score leaves out {ShortList.Quoted(dropped, NamesShown)}. "
+                    + $"Beside loss and accuracy, it keeps {OwnMetrics.MaxCount} finite numbers "
                     + $"with names of 1 to {OwnMetrics.LongestName} plain characters"
             );
         }
@@ -214,7 +213,10 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
         var shared = model.File.Header.Entries.Select(static entry => entry.Name);
         if (loop.Offer.Tensors.Select(static tensor => tensor.Name).Except(shared, StringComparer.Ordinal).ToList() is [_, ..] own)
         {
-            WarnOnce(nameof(WarnOfOwnTensors), $"the model file lacks {Listed(own)}, so these tensors stay on this worker");
+            WarnOnce(
+                nameof(WarnOfOwnTensors),
+                $"the model file lacks {ShortList.Quoted(own, NamesShown)}, so these tensors stay on this worker"
+            );
         }
     }
 
@@ -235,10 +237,6 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
             context.Observer.Say(context.Worker.Id, line);
         }
     }
-
-    private static string Listed(List<string> names) =>
-        string.Join(", ", names.Take(NamesShown).Select(static name => $"'{Excerpt.Of(name)}'"))
-        + (names.Count > NamesShown ? $" and {names.Count - NamesShown} more" : "");
 
     private UserCodeException Failed(string what) =>
         new(BuiltInKinds.Trainer, Trainer, $"{context.Worker.Id}: the trainer '{Trainer}' {what}");

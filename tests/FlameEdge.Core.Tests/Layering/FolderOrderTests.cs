@@ -22,7 +22,7 @@ public partial class FolderOrderTests
         ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
-            "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance, Ending | Drift | . | "
+            "Wire | Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance, Ending | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages, Results | Roles, Bench",
     };
 
@@ -87,7 +87,10 @@ public partial class FolderOrderTests
             .Select(use => $"{use.From}/{use.Type.Name} uses {use.To}/{use.Used.Name}");
 
         var named = CoreTypes.Where(type => $"{type.Namespace}.".StartsWith($"FlameEdge.{large}.", StringComparison.Ordinal));
-        Assert.DoesNotContain(named, type => TopOf(type) is null);
+
+        // The classes that the build makes from wire.proto have no source file.
+        const string Generated = "FlameEdge.Telemetry.Payloads.Sparkplug.Wire";
+        Assert.DoesNotContain(named, type => TopOf(type) is null && !$"{type}".StartsWith(Generated, StringComparison.Ordinal));
         Assert.Empty(broken);
     }
 

@@ -30,7 +30,7 @@ internal sealed class LeavingWorkers(JobRecord record, WorkerPlaces places, List
 
             places.Unload(load, worker);
             var choice = isolation is null
-                ? load.Choose(record.Job, job, worker, record.ModelFile)
+                ? load.Choose(record.Job, job, worker, record.ModelFileBytes)
                 : NearPeers(job, worker, isolation, fleet, load);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
@@ -71,7 +71,7 @@ internal sealed class LeavingWorkers(JobRecord record, WorkerPlaces places, List
                 limited.Refused[agent.Name] = "it may not reach the worker's peers";
             }
 
-            return load.Choose(record.Job, job, limited, record.ModelFile);
+            return load.Choose(record.Job, job, limited, record.ModelFileBytes);
         }
     }
 }

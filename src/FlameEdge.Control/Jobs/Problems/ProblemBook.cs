@@ -69,6 +69,7 @@ internal sealed class ProblemBook(ControllerCore core)
         {
             { Kind: ProblemKinds.Lost, Agent: { } agent } => AgentProblems.EndingOf(core, agent),
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) ?? JobProblems.Recovery,
+            { Kind: ProblemKinds.Upgrade } => UpgradeProblems.Ending,
             _ => ModelProblemSource.EndingOf(core, problem),
         };
 
@@ -90,8 +91,13 @@ internal sealed class ProblemBook(ControllerCore core)
     private List<FleetProblem> FindOpen(TimeSpan start, Moment now, Effects effects)
     {
         var before = Open.DistinctBy(static problem => problem.Key).ToDictionary(static problem => problem.Key);
-        var found = AgentProblems.Find(core, now, effects).Concat(JobProblems.Find(core)).Concat(ModelProblemSource.Find(core));
-        found = found.Concat(core.Fleet.Isolated.Problems()).Concat(core.Rights.Find(core, now, effects));
+        var found = AgentProblems
+            .Find(core, now, effects)
+            .Concat(UpgradeProblems.Find(core, now, effects))
+            .Concat(JobProblems.Find(core))
+            .Concat(ModelProblemSource.Find(core))
+            .Concat(core.Fleet.Isolated.Problems())
+            .Concat(core.Rights.Find(core, now, effects));
         List<FleetProblem> open = [];
         foreach (var problem in found.DistinctBy(static problem => problem.Key))
         {
@@ -118,6 +124,7 @@ internal sealed class ProblemBook(ControllerCore core)
             { Kind: ProblemKinds.FailedJob, Job: { } job } => JobProblems.EndingOf(core, job) is null,
             { Kind: ProblemKinds.Isolated } => false,
             { Kind: ProblemKinds.OldRights } => core.Rights.AreOld is null,
+            { Kind: ProblemKinds.Upgrade, Agent: { } name } => UpgradeProblems.IsUncertain(core, name, now.Own - start, effects),
             _ => ModelProblemSource.IsUncertain(core, problem, start, now, effects),
         };
 

@@ -3,7 +3,6 @@ using System.Text;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
@@ -97,15 +96,9 @@ internal sealed class JobRequests(
     {
         if (_awaited.Remove(submission.Job, out var latest) && fault is null)
         {
-            var isExamined = WholeFiles.FileOf(latest.Wish) == WholeFiles.FileOf(submission.Wish);
+            var isExamined = latest.ModelFile == submission.ModelFile;
             Accept(
-                isExamined
-                    ? latest with
-                    {
-                        NeedsWholeFile = submission.NeedsWholeFile,
-                        ModelFileBytes = submission.ModelFileBytes,
-                    }
-                    : latest,
+                isExamined ? latest with { ModelFileBytes = submission.ModelFileBytes } : latest,
                 jobs.GetValueOrDefault(latest.Job),
                 now
             );
@@ -198,6 +191,15 @@ internal sealed class JobRequests(
         var (job, _, request) = submission;
         var text = request.Text!.Value; // A submission always has a text.
         var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
+        if (
+            known is { Record: { Outcome: JobPhase.Failed, Wish: not DesiredState.Delete } failed }
+            && SubmissionChecks.OnlyNamesEncoding(failed, request)
+        )
+        {
+            // The run has probably failed for lack of the encoding, and a new run would lose its rounds.
+            known.Reopen(now);
+        }
+
         if (known is { IsOver: false, Record: var record })
         {
             record.Wish = DesiredState.Run;
@@ -220,7 +222,7 @@ internal sealed class JobRequests(
             Files = files.ToDictionary(StringComparer.Ordinal),
             Submitted = now.World,
             IsByDevice = true,
-            LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
+            LearnsWholeFile = true,
             ModelFileBytes = submission.ModelFileBytes,
             Serial = 1,
         };
