@@ -14,6 +14,8 @@ internal static class DataDoubts
 {
     // Fewer copies raise the accuracy by less than this.
     private const double CopiesShare = 0.05;
+    private const int MaxNamed = 3;
+    private const int LongestName = 30;
 
     /// <summary>The warnings; none for a model of measured values and for an autoencoder.</summary>
     /// <param name="evaluation">The dataset that is scored; null if the held-out rows of all are.</param>
@@ -128,5 +130,5 @@ internal static class DataDoubts
     }
 
     private static string Listed(List<string> names) =>
-        ShortList.Of(names.Select(static name => $"'{RetainedForm.Cut(name, longest: 30)}'"), most: 3);
+        ShortList.Of(names.Select(static name => $"'{RetainedForm.Cut(name, LongestName)}'"), MaxNamed);
 }
