@@ -455,7 +455,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             { "agent": "hub", "incarnation": 1, "version": "test",
               "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 }, "limits": {}, "telemetry": {
                 "ovens": { "messages": 900, "rows": { "cold": 3, "hot": 40 }, "dropped": { "malformed door": 2 } },
-                "drills": { "messages": 50, "rows": { "sharp": 9 }, "dropped": { "malformed speed": 50 } },
+                "drills": { "messages": 50, "rows": { "sharp": 9 }, "dropped": { "malformed speed": 50 }, "droppedPercent": 100 },
                 "saws": { "messages": 20, "rows": {}, "dropped": { "malformed speed": 20 } },
                 "taps": { "messages": 0, "rows": {}, "dropped": {} } } }
             """u8.ToArray(),
