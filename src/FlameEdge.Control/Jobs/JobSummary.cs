@@ -36,6 +36,6 @@ internal sealed record JobSummary
     /// <summary>SHA-256 of this run's last checkpoint, if <see cref="Checkpoint"/> is of an earlier run.</summary>
     public string? RunCheckpoint { get; init; }
 
-    /// <summary>SHA-256 of the list of results and versions. Missing before 0.4.0, and for one result without a version.</summary>
+    /// <summary>SHA-256 of the list of results and versions. Missing for one result without a version.</summary>
     public string? Versions { get; init; }
 }

@@ -8,9 +8,7 @@ internal static class EarlyStopKey
     /// <summary>The key as people write it.</summary>
     public const string Name = "earlyStop";
 
-    /// <summary>
-    /// The key as it is sent to other programs. Released agents refuse unknown keys but skip comments.
-    /// </summary>
+    /// <summary>The key in the texts that controllers store. A job that is submitted again is compared with such a text.</summary>
     public const string Sent = "//+earlyStop";
 
     /// <summary>Reads the value from the section <c>rounds</c>; 0 if it is absent.</summary>

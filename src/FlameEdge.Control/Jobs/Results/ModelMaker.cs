@@ -51,7 +51,7 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
             await blobs.ReadAsync(hash, cancellationToken) ?? throw new ModelMismatchException($"content {hash[..12]} is no longer here");
     }
 
-    // The aggregator's messages can be lost, and those of older agents do not name their group.
+    // The aggregator's messages can be lost.
     private static ModelScore? ScoreOf(ReadOnlyMemory<byte> snapshot) =>
         RunSnapshot.RoundsOf(snapshot) is [.., var last]
             ? ModelScore.Of(last.Accuracy, last.Numbers, last.Loss, last.EvaluationRows)

@@ -83,7 +83,7 @@ internal sealed class ConfigMoves(ControllerParts parts, StoredSteps steps)
         }
     }
 
-    // The tool has usually posted the copy. Tools up to 0.4.0 and other MQTT clients have not.
+    // The tool has usually posted the copy. Other MQTT clients have not.
     private async Task PassOnAsync(string former, CancellationToken cancellationToken)
     {
         var heirs = Roster.Configs.Heirs;

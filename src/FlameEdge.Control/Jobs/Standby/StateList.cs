@@ -21,7 +21,7 @@ internal sealed record StateList(
 {
     private const int HashDigits = 64;
 
-    /// <summary>The stored problems; null if there are none. Controllers up to 0.4.0 neither list nor copy them.</summary>
+    /// <summary>The stored problems; null if there are none.</summary>
     public string? Problems { get; init; }
 
     /// <summary>Reads a list. Returns null if the JSON is not a valid list.</summary>
