@@ -30,7 +30,7 @@ prepare_upgrade() {
 # VARIANT_brokers starts the brokers. VARIANT_options NAME prints how a client connects, one word a line. NAME is that of a program,
 # 'operator', or 'mqtt GATEWAY' for mosquitto's clients at that gateway's broker.
 upgrade_fleet() {
-  variant=$1 order=$2 work=$work/$1-$2 rounds=120
+  variant=$1 order=$2 work=$work/$1-$2 rounds=240
   local held
   local -A running
   mkdir "$work" && cd "$work" && touch log last || exit 1
@@ -72,8 +72,8 @@ upgrade_in_documented_order() {
 
   start_controller "$old" standby --standby
   check 'an old standby is named' problems_are '["upgrade gw-1", "upgrade gw-2", "upgrade gw-3", "upgrade standby"]'
-  upgrade_gateway 1
   upgrade_gateway 2
+  upgrade_gateway 1
   require_no_round
   check 'the old standby has not taken over' retained gw-1 fleet/standby/birth .standby
   check 'it is offered no copy' retained gw-1 fleet/controller/birth '.copy == null'
