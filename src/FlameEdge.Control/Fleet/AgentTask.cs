@@ -11,7 +11,7 @@ internal sealed record AgentTask
     /// <summary>Name of the controller.</summary>
     public required string Controller { get; init; }
 
-    /// <summary>The controller's protocol number. An agent with another one starts no worker and takes no model. Missing counts as 0.</summary>
+    /// <summary>The controller's protocol number. An agent with another one runs only live sites, and takes no model. Missing counts as 0.</summary>
     public int Protocol { get; init; }
 
     /// <summary>Number of this task for the agent.</summary>

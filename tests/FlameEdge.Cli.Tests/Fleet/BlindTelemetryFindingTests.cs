@@ -11,7 +11,10 @@ public sealed class BlindTelemetryFindingTests
     [InlineData("'messages':0,'rows':{'a':5},'dropped':{}", "no message since")]
     [InlineData("'messages':300,'rows':{},'dropped':{}", "no rows of 300 messages; check")]
     [InlineData("'messages':300,'rows':{},'windows':0,'dropped':{},'droppedPercent':0", "0 windows of 300 messages; check")]
-    [InlineData("'messages':90,'rows':{},'windows':2,'dropped':{'malformed bar':46},'droppedPercent':51", "malformed: the message is unreadable")]
+    [InlineData(
+        "'messages':90,'rows':{},'windows':2,'dropped':{'malformed bar':46},'droppedPercent':51",
+        "malformed: the message is unreadable"
+    )]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'too many devices':1},'fault':'it is full'", "too many devices: the dataset is")]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'failed IOException':1},'droppedPercent':0", "failed: the message caused")]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'gap':30},'droppedPercent':51", "gap: a gap in time")]

@@ -70,6 +70,24 @@ public sealed class UpgradeTests
     }
 
     [Fact]
+    public void The_sites_of_a_live_job_run_on_because_monitors_use_their_models()
+    {
+        const string Live = """
+            {"job":"demo","topology":{"roles":[{"name":"site","isDataConsumer":true}],"channels":[
+            {"name":"metadata","pair":["site","site"],"funcTags":{"site":["announce"]}},
+            {"name":"packet","pair":["site","site"],"funcTags":{"site":["exchange"]}}]},
+            "datasets":[{"name":"all","onBoard":"d-*"}],"model":{"kind":"mlp","hidden":[8]},"canoe":{"live":true}}
+            """;
+        var fleet = new ScriptedFleet().Up(s_a with { Programs = ["site"] }).Up(s_b with { Programs = ["site"] });
+        fleet.Wish("demo", Live);
+
+        fleet.Review().Up(s_b with { Programs = ["site"], Protocol = 0 }).Review();
+
+        Assert.Equal([DesiredWork.Run, DesiredWork.Run], Desired(fleet));
+        Assert.StartsWith("upgrade b:", fleet.Status().Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_job_that_needs_no_old_agent_runs_without_it()
     {
         var fleet = ScriptedFleet.TwoAgents().Up(ScriptedFleet.Birth("idle") with { Protocol = 0 });

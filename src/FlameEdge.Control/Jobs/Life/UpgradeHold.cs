@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Life;
@@ -10,8 +11,11 @@ internal sealed class UpgradeHold(JobRecord record)
     /// <summary>What the job waits for; null if it does not wait.</summary>
     public string? Reason { get; private set; }
 
-    /// <summary>True while all workers must pause, and stay on their agents.</summary>
+    /// <summary>True while all workers must stay on their agents.</summary>
     public bool IsOn => Reason is not null;
+
+    /// <summary>True while all workers must pause. A live site has no rounds, and runs on, because its monitor uses its model.</summary>
+    public bool Pauses => IsOn && !JobText.IsLive(record.Text);
 
     /// <summary>When <c>fleet.patience</c> began; null while the job waits for an upgrade.</summary>
     public DateTimeOffset? PatienceSince =>

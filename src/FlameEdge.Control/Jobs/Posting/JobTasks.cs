@@ -91,7 +91,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     private DesiredWork? Desired(FleetView fleet, Moment now) =>
         record.Outcome switch
         {
-            null => record.Wish == DesiredState.Pause || hold.IsOn ? DesiredWork.Pause : DesiredWork.Run,
+            null => record.Wish == DesiredState.Pause || hold.Pauses ? DesiredWork.Pause : DesiredWork.Run,
             JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
             JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
             _ => null,

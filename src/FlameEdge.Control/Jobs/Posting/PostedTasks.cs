@@ -83,13 +83,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         };
 
         // Without an offer, monitors keep the models that they have. The folders are removed after the upgrade.
-        return agent.IsOfOtherRelease
-            ? task with
-            {
-                Jobs = jobs.ConvertAll(static job => job with { Desired = DesiredWork.Pause }),
-                Remove = null,
-            }
-            : core.Offers.AddTo(task, agent);
+        return agent.IsOfOtherRelease ? task with { Remove = null } : core.Offers.AddTo(task, agent);
     }
 
     // A worker is also done when its job has failed, so only the controller knows. An agent that is away may skip tasks.

@@ -177,10 +177,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         try
         {
             _state ??= _core.Setup.Folders.Open(Key);
-            if (entry.Mismatch is null)
-            {
-                await ReadAsync(entry);
-            }
+            await ReadAsync(entry);
         }
         catch (Exception exception) when (exception is ChannelException or StateException or IOException or UnauthorizedAccessException)
         {
@@ -212,7 +209,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             }
         }
 
-        return _state is not null && (_read == task.Document || entry.Mismatch is not null);
+        return _state is not null && _read == task.Document;
     }
 
     private async Task ReadAsync(TaskEntry entry)

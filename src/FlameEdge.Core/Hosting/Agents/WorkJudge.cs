@@ -38,7 +38,8 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
             return new(WorkPhase.Paused, null);
         }
 
-        if (order.Mismatch is { } mismatch)
+        // A live site runs on, because its monitor uses its model. It meets only sites of its own release.
+        if (order is { Mismatch: { } mismatch, Plan: not { Job.Canoe.IsLive: true } })
         {
             return new(WorkPhase.Waiting, mismatch);
         }
