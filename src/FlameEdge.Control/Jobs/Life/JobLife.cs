@@ -193,7 +193,7 @@ internal sealed class JobLife
         if (!IsOver && _hold.IsOn && Job is { } held)
         {
             // Only an operator moves a worker of such a job.
-            _drained.Move(held, fleet, load, now);
+            _leaving.Move(held, fleet, load, now);
             WriteDocument(effects);
         }
         else if (!IsOver && Job is { } job)
