@@ -55,15 +55,15 @@ internal static class FlooredReport
         var floor = dataset.Floor;
         if (chosen.Withheld > 0)
         {
-            yield return $"{SmallClasses.Counted(chosen.Withheld)} withheld: no message tells of a class with fewer than {floor.Rows} rows";
+            yield return $"{SmallClasses.Counted(chosen.Withheld)} withheld, of classes with fewer than {floor.Rows} rows";
         }
 
         foreach (var (column, counts) in sparse.Take(MaxColumnsNamed))
         {
             yield return column.Values is null
                 ? $"column '{Excerpt.Of(column.Input)}' counts as missing: fewer than {floor.Rows} rows have a value"
-                : $"column '{Excerpt.Of(column.Input)}' counts as missing in {SmallClasses.Counted(counts.Where(count => floor.Withholds(count)).Sum())}: "
-                    + $"no message tells of a category with fewer than {floor.Rows} rows";
+                : $"column '{Excerpt.Of(column.Input)}' counts as missing in {SmallClasses.Counted(counts.Where(count => floor.Withholds(count)).Sum())}, "
+                    + $"of categories with fewer than {floor.Rows} rows";
         }
 
         if (sparse.Count > MaxColumnsNamed)

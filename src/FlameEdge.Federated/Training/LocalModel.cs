@@ -70,7 +70,7 @@ internal sealed class LocalModel : IDisposable
         )
         {
             throw new TopologyException(
-                $"a round learns from training.steps × batchSize = {steps * batch} rows, and {context.Floor.Rule}. Raise one of the two"
+                $"training.steps times batchSize is only {steps * batch}, and {context.Floor.Rule}. Raise one of the two"
             );
         }
 

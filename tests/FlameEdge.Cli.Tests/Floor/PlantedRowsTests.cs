@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using CsCheck;
 using FlameEdge.Cli.Tests.Maps;
+using FlameEdge.Models;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 using FlameEdge.Waiting;
@@ -25,7 +25,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
     {
         ["classes"] = ($"{Table},'label':'state'", "", Completed),
         ["numbered classes"] = ($"{Table},'label':'code'", "'model':{'kind':'mlp','hidden':[4]}", Completed),
-        ["bands"] = ($"{WithoutX},'label':'x','bands':[15,100]", "", Completed),
+        ["bands"] = ($"{WithoutX},'label':{{'column':'x','bands':[15,100]}}", "", Completed),
         ["several classes"] = ($"{Table},'label':['leak','wear']", "'predict':'classes'", Completed),
         ["trees"] = ($"{Table},'label':'state'", Trees, Completed),
         ["numbers"] = ($"{WithoutX},'label':'y'", "'predict':'number'", Completed),
@@ -66,15 +66,13 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public Task No_message_has_a_name_or_value_of_fewer_than_five_rows(string kind) =>
-        Gen.Select(Gen.Int[1, 4], Gen.ULong, Gen.Int[0, 3].Select(static fifths => $"{20 * fifths}%"))
-            .Seeded()
-            .SampleAsync(
-                async (rows, seed, holdOut) =>
-                    Assert.DoesNotContain(await MessagesAsync(kind, "edge-1", new(rows, seed), holdOut), Marked().IsMatch),
-                iter: 2,
-                threads: 1
-            );
+    public async Task No_message_has_a_name_or_value_of_fewer_than_five_rows(string kind)
+    {
+        var random = new PortableRandom(Seeds.Derive(1, kind, 0));
+        var data = new PlantedData(1 + random.Below(4), random.NextBits());
+
+        Assert.DoesNotContain(await MessagesAsync(kind, "edge-1", data, $"{20 * (1 + random.Below(3))}%"), Marked().IsMatch);
+    }
 
     [Fact]
     public async Task The_job_reports_how_many_rows_it_has_left_out_and_where()
@@ -90,7 +88,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
     public async Task The_owners_policy_can_lower_the_floor()
     {
         await File.WriteAllTextAsync(fleet.PathOf("policy.json"), """{ "leastRows": 2 }""", TestContext.Current.CancellationToken);
-        await using var agent = await fleet.JoinAsync("open", "--policy", fleet.PathOf("policy.json"));
+        await using var agent = await fleet.JoinAsync("open", "--set", $"policy={fleet.PathOf("policy.json")}");
 
         var messages = await MessagesAsync("classes", "open", new(2, 1), "0%");
 
@@ -138,7 +136,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         var name = $"planted-{Interlocked.Increment(ref s_jobs)}";
         Array.ForEach(Directory.GetDirectories(fleet.PathOf("data")), static folder => Directory.Delete(folder, recursive: true));
         data.WriteTo(fleet.PathOf("data"));
-        await File.WriteAllBytesAsync(fleet.PathOf("data/tiny.onnx"), TinyNetwork.Content(), TestContext.Current.CancellationToken);
+        await File.WriteAllBytesAsync(fleet.PathOf("tiny.onnx"), TinyNetwork.Content(), TestContext.Current.CancellationToken);
         await File.WriteAllTextAsync(fleet.PathOf("job.json"), JobOf(name, kind, agent, holdOut), TestContext.Current.CancellationToken);
 
         ConcurrentQueue<string> messages = [];

@@ -39,6 +39,23 @@ public class FairTrainingTests
         }
     }
 
+    [Theory]
+    [InlineData(4, 0)]
+    [InlineData(5, 0.25)]
+    public void A_group_below_the_floor_adds_nothing_to_the_terms(int inGroup, double share)
+    {
+        float[] features = [.. Enumerable.Range(0, 20).SelectMany(row => new[] { row < inGroup ? 1f : -1f, 0 })];
+        using var trainer = Open();
+        using var training = new FairTraining(Of(FairnessSpec.Parity), trainer, new("d", [2], 2, features, new int[20]), 0, s_training)
+        {
+            Floor = RowFloor.Usual,
+        };
+
+        training.Train(default, seed: 1, TestContext.Current.CancellationToken);
+
+        Assert.Equal((share, share > 0, (20 - inGroup) / 20.0), (training.Terms.B, training.Terms.A > 0, training.Terms.D));
+    }
+
     [Fact]
     public void Clients_gradients_weighed_by_their_rows_are_the_gradient_of_all_rows()
     {

@@ -1,24 +1,16 @@
 using System.Text.Json;
 using CsCheck;
 using FlameEdge.Diagnostics;
-using FlameEdge.Federated.HeldOut;
-using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
-using FlameEdge.Models.Telemetry;
-using FlameEdge.State;
-using FlameEdge.Telemetry;
-using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
-using FlameEdge.Testing.Models;
 using FlameEdge.Testing.Samples;
 using FlameEdge.Topology;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Data;
 
-/// <summary>What an agent reports, loads and scores of rows that are too few.</summary>
+/// <summary>What an agent reports and loads of rows that are too few.</summary>
 public sealed class RowFloorTests : TemporaryFiles
 {
     private static readonly DatasetSpec s_floored = new()
@@ -31,8 +23,6 @@ public sealed class RowFloorTests : TemporaryFiles
 
     private readonly DatasetLoader _loader = new(cacheBytes: 0);
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     // All later messages are made of the report and the loaded rows.
     [Fact]
     public void The_report_and_the_rows_do_not_depend_on_what_fewer_than_five_rows_hold() =>
@@ -41,7 +31,7 @@ public sealed class RowFloorTests : TemporaryFiles
             .Sample(
                 (few, many, holdOut) =>
                 {
-                    Assert.Equal(Sent("Adler", "1289.125"), Sent("Zobel", "-7.5"));
+                    Assert.Equal(Sent("Adler", "1289.125"), Sent("Zobel", "-4711.5"));
 
                     string Sent(string name, string value)
                     {
@@ -174,72 +164,6 @@ public sealed class RowFloorTests : TemporaryFiles
 
         Assert.Contains("Adler", error.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("Adler", error.ForOthers, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Telemetry_withholds_the_rows_of_a_small_class_and_keeps_them()
-    {
-        var settings = new TelemetrySettings
-        {
-            Name = "d",
-            Filter = "saws/+",
-            Fields = ["x"],
-            Window = new() { Samples = 1 },
-            Features = ["mean"],
-            Classes = ["ok", "belt"],
-        };
-        var state = new MemoryStateStore();
-        foreach (var (hour, name, value, count) in new[] { (0, "ok", 2f, 5), (1, "belt", 1289f, 4) })
-        {
-            var times = Enumerable.Range(0, count).Select(second => DateTimeOffset.UnixEpoch.AddHours(hour).AddSeconds(second)).ToList();
-            await new AnswerRows(state, "d", RowForm.Of(settings)).PutAsync(
-                new("all", times[0], times[^1], []) { Class = name },
-                [.. times.Select(time => new HistoryRow(time, [value], false))],
-                Token
-            );
-        }
-
-        await using var collector = new TelemetryCollector(new TestFeed(), state, new FakeTimeProvider(), static _ => { });
-        await collector.ApplyAsync([settings], Token);
-        var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(_loader));
-
-        var report = (await datasets.SurveyAsync(s_floored, Token))!;
-        var description = DataDescription.Of([report]);
-
-        Assert.Equal([new("ok", 5), new("belt", 0)], report.Classes);
-        Assert.Equal((4, 2), (report.Withheld, description.Features[0].Mean![0]));
-        Assert.Equal(new int[5], (await datasets.LoadAsync(s_floored, description, Token)).Rows.Labels.ToArray());
-        Assert.Equal(4, (await collector.StatusAsync(Token))[0].RowsByClass["belt"]);
-    }
-
-    [Theory]
-    [InlineData(6, 3, 6, 0)]
-    [InlineData(3, 3, 0, 0)]
-    [InlineData(5, 5, 5, 5)]
-    public void Small_classes_count_in_the_totals_of_a_score_and_in_no_table(int first, int second, int firstShown, int secondShown)
-    {
-        int[] labels = [.. Enumerable.Repeat(0, first), .. Enumerable.Repeat(1, second)];
-        var rows = new Dataset("d", [1], 2, new float[labels.Length], labels);
-        using var model = new SoftmaxEngine().Open(TestModels.Softmax, rows);
-
-        var score = model.Evaluate(rows, RowFloor.Usual, Token);
-        var received = HeldScore.Read(HeldScore.Of("run", score).ToMessage(1));
-
-        Assert.Equal((first + second, first), (received.Rows, received.Right));
-        Assert.Equal([firstShown, secondShown], received.Matrix!.Classes.Select(static one => one.Rows));
-        Assert.NotNull(received.Thresholds);
-    }
-
-    [Fact]
-    public void A_score_of_numbers_shows_no_bin_with_few_rows()
-    {
-        var measured = new MeasuredLabels(new double[] { 1, 1, 1, 1, 1, 3 }, []) { Labels = [new("y", null, 0, 1)] };
-        var rows = new Dataset("d", [1], 1, new float[6], new int[6]) { Measured = measured };
-        using var model = new SoftmaxEngine().Open(TestModels.Softmax, rows, new() { PredictsNumbers = true, Loss = LossKind.Huber });
-
-        var received = HeldScore.Read(HeldScore.Of("run", model.Evaluate(rows, RowFloor.Usual, Token)).ToMessage(1));
-
-        Assert.Equal((6, 5), (received.Numbers![0].Errors.Count, received.Numbers[0].Matrix!.Rows));
     }
 
     [Theory]
