@@ -13,6 +13,7 @@ internal sealed partial class MqttChannel
 {
     private readonly PresenceSender _notes;
     private readonly PresenceQuestions _questions;
+    private readonly ProtocolCheck _protocol;
     private readonly EarlyPackets _early = new();
     private readonly ConcurrentDictionary<WorkerId, long> _unseen = new();
 
@@ -58,6 +59,7 @@ internal sealed partial class MqttChannel
     /// <summary>Handles an agent's heartbeat.</summary>
     internal void Alive(AgentId agent, AliveNote note)
     {
+        _protocol.Check(agent, note);
         _presence.Alive(agent, note);
         NotifyPresenceChanged();
         if (note.State == AliveNote.Lost)

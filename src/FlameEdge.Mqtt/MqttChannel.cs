@@ -70,6 +70,7 @@ internal sealed partial class MqttChannel
         _questions = new PresenceQuestions(endpoint, _presence, session.Time);
         _notes = new PresenceSender(session, endpoint);
         _notes.Start();
+        _protocol = new ProtocolCheck(endpoint, logger);
         _recheck = new RetainedRecheck(AskMissingAsync, () => !_placement.Keys.All(_presence.IsConfirmed), session.Time, session.Logger);
         _recheck.Start();
     }

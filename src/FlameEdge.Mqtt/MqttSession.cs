@@ -189,7 +189,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     internal bool IsBridged => _router.IsBridged;
 
     /// <summary>The heartbeat of the present connection.</summary>
-    internal AliveNote Sign => new(SessionId, Control.ConnectionNumber, AliveNote.Online) { Run = _options.Run };
+    internal AliveNote Sign => _presence.NoteOf(Control.ConnectionNumber, AliveNote.Online);
 
     internal MqttLink Control { get; }
 

@@ -49,6 +49,24 @@ public sealed class TwoRunsTests
         Assert.Empty(log.Errors.Concat(log.Warnings));
     }
 
+    [Fact]
+    public async Task A_peer_without_the_protocol_number_is_named_although_its_presence_never_arrives()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        var log = new TestLog();
+        var token = TestContext.Current.CancellationToken;
+        var options = new MqttOptions { Broker = broker.Uri, Job = "alpha" };
+        await using var other = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("other"), cancellationToken: token);
+        var sign = $$"""{"session":"s","connection":1,"state":"online","run":"{{options.Run}}"}""";
+        await other.PublishAsync("flameedge/fleet/device-0/alive", System.Text.Encoding.UTF8.GetBytes(sign), retain: true, token);
+
+        await using var fleet = Connect(broker, "flameedge", "alpha", log);
+        await using var aggregator = await Seat.TakeAsync(fleet, new Fleet(1, "alpha").AggregatorEnd());
+
+        await log.UntilAsync(static line => line.Contains("Upgrade FlameEdge where trainer_0 runs", StringComparison.Ordinal));
+        Assert.Empty(aggregator.Channel.Peers);
+    }
+
     private MqttFleet Connect(EmbeddedBroker broker, string prefix, string job, TestLog log)
     {
         var options = LongLimits.At(broker.Uri);

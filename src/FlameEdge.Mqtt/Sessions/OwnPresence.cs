@@ -34,11 +34,12 @@ internal sealed partial class OwnPresence(
     /// <summary>Builds the heartbeat of a connection.</summary>
     /// <param name="connection">The number of the connection in this run, from 1.</param>
     /// <param name="state">A state of <see cref="AliveNote"/>.</param>
+    public AliveNote NoteOf(int connection, string state) =>
+        new(session, connection, state) { Run = options.Run, Protocol = options.Run is null ? 0 : Protocol.Number };
+
+    /// <summary>Returns <see cref="NoteOf"/> as JSON.</summary>
     public byte[] SignOf(int connection, string state) =>
-        JsonSerializer.SerializeToUtf8Bytes(
-            new AliveNote(session, connection, state) { Run = options.Run },
-            PresenceJson.Default.AliveNote
-        );
+        JsonSerializer.SerializeToUtf8Bytes(NoteOf(connection, state), PresenceJson.Default.AliveNote);
 
     /// <summary>Publishes all retained messages on a new connection, the heartbeat first.</summary>
     public Task AnnounceAsync(MqttConnection connection)

@@ -20,6 +20,10 @@ internal sealed record AliveNote(string Session, int Connection, string State)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Run { get; init; }
 
+    /// <summary>The protocol number, for agents of <c>flame-edge run</c>. Others have it in their birth message.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Protocol { get; init; }
+
     /// <summary>True if this note still applies after <paramref name="known"/> has been read. Notes can arrive late or twice.</summary>
     public bool IsNewsAfter(AliveNote known)
     {
