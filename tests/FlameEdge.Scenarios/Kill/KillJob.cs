@@ -334,9 +334,12 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
                 .Select(site =>
                 {
                     var labels = regions.Length == 0 ? string.Empty : $$""", "labels": { "{{label}}": "{{regions[site]}}" }""";
+
+                    // An agent of a fleet leaves out a class with fewer than five rows, and the undisturbed run does not.
+                    var skew = isOnDevices ? """, "skew": 0.5""" : string.Empty;
                     var agents = isOnDevices ? $$""", "agents": "gw-{{site}}" """ : string.Empty;
                     return $$"""{ "name": "machine-{{site}}", "format": "vibration","""
-                        + $$""" "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}} },"""
+                        + $$""" "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}}{{skew}} },"""
                         + $$""" "standardize": "local"{{labels}}{{agents}} }""";
                 })
         );
