@@ -96,11 +96,15 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
             new HashSet<string> { PlantedData.Name, PlantedData.Value },
             messages.SelectMany(static text => Marked().Matches(text)).Select(static match => match.Value).ToHashSet()
         );
-        Assert.Contains(messages, static text => Regex.IsMatch(text, @"""mean"":\[\d{4}"));
+        Assert.Matches(@"""mean"":\[(?!987654)\d{4}", string.Concat(messages));
     }
 
     // All other values are below 100. So a large mean shows that the marked value is in a sum.
-    [GeneratedRegex($"""{PlantedData.Name}|{PlantedData.Value}|[" ']{PlantedData.Number}[" ']|"mean":\[(?!987654)\d\d\d\d""")]
+    [GeneratedRegex(
+        $"""{PlantedData.Name}|{PlantedData.Value}|[" ']{PlantedData.Number}[" ']|"mean":\[(?!987654)\d\d\d\d""",
+        RegexOptions.None,
+        60_000
+    )]
     private static partial Regex Marked();
 
     private static JsonObject Parse(string members) => JsonNode.Parse($"{{{members.Replace('\'', '"')}}}")!.AsObject();
@@ -133,7 +137,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
 
     private async Task<string[]> MessagesAsync(string kind, string agent, PlantedData data, string holdOut)
     {
-        var name = $"planted-{Interlocked.Increment(ref s_jobs)}";
+        var name = $"planted-{Interlocked.Increment(ref s_jobs):000}";
         Array.ForEach(Directory.GetDirectories(fleet.PathOf("data")), static folder => Directory.Delete(folder, recursive: true));
         data.WriteTo(fleet.PathOf("data"));
         await File.WriteAllBytesAsync(fleet.PathOf("tiny.onnx"), TinyNetwork.Content(), TestContext.Current.CancellationToken);
@@ -153,7 +157,8 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         await fleet.RunAsync("job", "delete", name);
         return [.. messages.Where(text => !text.Contains("planted-", StringComparison.Ordinal) || IsOfJob(text, ""))];
 
-        bool IsOfJob(string text, string part) => Regex.IsMatch(text, $@"\b{name}\b") && text.Contains(part, StringComparison.Ordinal);
+        bool IsOfJob(string text, string part) =>
+            text.Contains(name, StringComparison.Ordinal) && text.Contains(part, StringComparison.Ordinal);
     }
 
     private static async Task ReadAsync(MqttSession reader, ConcurrentQueue<string> messages, CancellationToken cancellationToken)

@@ -170,7 +170,9 @@ public sealed class LearningTests(Chromium chromium)
         builder.Services.AddFlameEdge(builder.Configuration).AddController().AddAgent(agent => agent.State = folder["agent"]);
         using var host = builder.Build();
         await host.StartAsync(Token);
-        var rows = Enumerable.Range(0, 44).Select(static row => row < 4 ? $"{row + 900},bearing" : $"{row},ok");
+
+        // An agent learns from five rows of a class, and holds none of them out.
+        var rows = Enumerable.Range(0, 45).Select(static row => row < 5 ? $"{row + 900},bearing" : $"{row},ok");
         await File.WriteAllLinesAsync(folder["rows.csv"], ["x,state", .. rows], Token);
         await File.WriteAllTextAsync(
             folder["job.yaml"],
