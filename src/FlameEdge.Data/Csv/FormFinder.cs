@@ -50,7 +50,7 @@ internal static class FormFinder
                 spec
             ),
             { } line => layout.Records.ToList().FindIndex(record => record.Line == line) is >= 0 and var at
-                ? Made(path, layout, layout.Records[at].Cells, at, spec)
+                ? AtGivenHeader(path, layout, at, spec)
                 : throw SourceFile.Fault(
                     $"{path}:{line}",
                     "this line cannot be the header, because it is empty or too far down; correct 'csv.header'"
@@ -58,6 +58,15 @@ internal static class FormFinder
             _ => Made(path, layout, layout.Records[Math.Max(first, layout.Header)].Cells, Math.Max(first, layout.Header), spec),
         };
     }
+
+    private static CsvForm AtGivenHeader(string path, CsvLayout layout, int at, CsvSpec spec) =>
+        spec.IsHeaderRemote && at > layout.Header && !IsUnits(layout, at)
+            ? throw SourceFile.Fault(
+                $"{path}:{spec.Header}",
+                "this line looks like a row, whose cells would be sent as column names; "
+                    + "correct 'csv.header', or declare the dataset in the gateway's own configuration"
+            )
+            : Made(path, layout, layout.Records[at].Cells, at, spec);
 
     // The line of a header that the examined characters cut off; else null. Only titles or Excel's hint may stand above it.
     private static int? CutHeaderOf(string start, CsvLayout layout, int first)

@@ -58,6 +58,7 @@ internal sealed class Declaration(DatasetSpec dataset)
             // With another header line or separator, the cells of a row would become the names of columns.
             Csv = _own.Csv with
             {
+                Encoding = _own.Csv.Encoding ?? asked.Csv.Encoding,
                 Missing = [.. asked.Csv.Missing.Union(_own.Csv.Missing)],
             },
         };

@@ -96,6 +96,21 @@ public sealed class DeclaredFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_job_may_name_the_line_of_a_header_and_not_that_of_a_row()
+    {
+        File.WriteAllLines(_data["export.csv"], ["site,north,shift,early,line,two", .. File.ReadAllLines(_data["orders.csv"])]);
+        var access = Access(Listed);
+
+        var report = Survey(access, Read(""" "label": "state", "csv": { "header": 2 } """, "export.csv"));
+        var refusal = Assert.Throws<DatasetException>(() =>
+            Survey(access, Read(""" "label": "ok", "csv": { "header": 3 } """, "export.csv"))
+        );
+
+        Assert.Equal(["price", "amount", "weight"], report.Columns.Select(static feature => feature.Column));
+        Assert.Contains("export.csv:3: this line looks like a row", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_link_or_another_spelling_of_the_path_is_the_same_file()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems refuse all links.");
