@@ -292,12 +292,22 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
                 cancellationToken
             );
             var least = Math.Max(source.Settings.Reservoir.Least, dataset.Floor.Rows);
-            if (rows.Count >= least)
+            var isLate = time.GetElapsedTime(began) >= patience;
+
+            // While all classes are below the floor, more labels may still come.
+            if (
+                rows.Count >= least
+                && (
+                    isLate
+                    || !dataset.Floor.IsSet
+                    || rows.Labels.ToArray().CountBy(static label => label).Any(one => dataset.Floor.Names(one.Value))
+                )
+            )
             {
                 return (settings, rows);
             }
 
-            if (time.GetElapsedTime(began) >= patience)
+            if (isLate)
             {
                 throw new DatasetException(
                     $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {least}; "
