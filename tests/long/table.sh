@@ -30,7 +30,7 @@ service-figures     service    release      Memory and writes of the native watc
 service-image       service    release      Builds the image, and runs two containers on one volume
 sites-released      released   release      Stored Canoe sites of each release go on, and one borrows from the other
 storage-figures     fleet      release      How often a small update waits for the disk
-upgrade             upgrade    release      A fleet of 0.5.0 is upgraded during a job and an open alarm, in two orders
+upgrade             upgrade    release      A fleet of 0.5.0 is upgraded during a job and an open alarm, in two orders, and secured with a bridge
 workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
 certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      weekly       Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe

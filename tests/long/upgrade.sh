@@ -4,18 +4,22 @@
 . tests/long/common.sh
 # shellcheck source=tests/long/service-checks.sh
 . tests/long/service-checks.sh
+# shellcheck source=tests/long/upgrade-secured.sh
+. tests/long/upgrade-secured.sh
 
-# ./test long upgrade [--order documented|reverse]
+# ./test long upgrade [--order documented|reverse] [--fleet plain|secured]
 # A fleet of 0.5.0 has a standby, three gateways, a running job, and an open alarm about a borrowed fault. It is upgraded program by
 # program. Fails if the alarm ends, the fault is forgotten, a round closes too early, a message lacks its remedy, or the job ends with
 # other bits than an undisturbed run of 0.5.0. Without --order, it takes both orders. Needs mosquitto, its clients and jq.
+# The secured fleet has certificates, rights and a bridge, which are upgraded last. It takes only the documented order.
 upgrade() {
-  local order=''
-  read_options --order '' "$@"
-  [[ $order =~ ^(documented|reverse|)$ ]] || usage
+  local order='' fleet=''
+  read_options '--order --fleet' '' "$@"
+  [[ $order =~ ^(documented|reverse|)$ && $fleet =~ ^(plain|secured|)$ && $fleet$order != securedreverse ]] || usage
   prepare_upgrade
   for order in ${order:-documented reverse}; do
-    (upgrade_fleet plain "$order") || exit 1
+    [ "$fleet" = secured ] || (upgrade_fleet plain "$order") || exit 1
+    [[ $fleet = plain || $order = reverse ]] || (upgrade_fleet secured "$order") || exit 1
   done
 }
 
@@ -26,9 +30,10 @@ prepare_upgrade() {
   old=$builds/b2d5782f
 }
 
-# upgrade_fleet VARIANT ORDER: call it in a subshell, with which its programs end. A variant has two functions.
+# upgrade_fleet VARIANT ORDER: call it in a subshell, with which its programs end. A variant has four functions.
 # VARIANT_brokers starts the brokers. VARIANT_options NAME prints how a client connects, one word a line. NAME is that of a program,
-# 'operator', or 'mqtt GATEWAY' for mosquitto's clients at that gateway's broker.
+# 'operator', or 'mqtt GATEWAY' for mosquitto's clients at that gateway's broker. VARIANT_settings GATEWAY prints more keys for its file.
+# VARIANT_last_steps follows the upgrade of the programs.
 upgrade_fleet() {
   variant=$1 order=$2 work=$work/$1-$2 rounds=240
   local held
@@ -45,6 +50,7 @@ upgrade_fleet() {
   cmp undisturbed/model.parameters disturbed/model.parameters || fail 'The job has other bits than an undisturbed run.'
   echo 'ok: the job has the bits of an undisturbed run'
   check 'no upgrade is left' problems_are '[]'
+  "${variant}_last_steps"
   require_alarm 'the whole upgrade'
   rm gw-2/worn
   check 'the alarm ends after the repair' grep -qx 0 alarms
@@ -60,6 +66,14 @@ plain_options() {
   else
     printf '%s\n' --broker "$url"
   fi
+}
+
+plain_settings() {
+  echo '{}'
+}
+
+plain_last_steps() {
+  :
 }
 
 upgrade_in_documented_order() {
@@ -137,20 +151,21 @@ start_old_fleet() {
 write_gateway() {
   mkdir -p "gw-$1/data"
   cp "$root/samples/three-machines/press-$1.csv" "gw-$1/data/gw-$1.csv"
-  jq -n --argjson number "$1" 'if $number == 3 then {} else {
+  "${variant}_settings" "gw-$1" | jq --argjson number "$1" '. + if $number == 3 then {} else {
     telemetry: [{ name: "pump", filter: "hall-\($number)/+/data", deviceLevel: 1, fields: ["vib", "temp"], window: { samples: 2 },
       classes: ["ok", "bearing"], label: { field: "state" } }],
     monitors: [{ dataset: "pump", model: "pump", alarm: { raiseAfter: "3s", clearAfter: "3s" } }] } end' >"gw-$1/agent.json"
 }
 
 # An old controller closes rounds with the gateways that it has left, so in the reverse order the job must need all of them.
+# submit_presses JOB [CHECKOUT]
 submit_presses() {
   local quorum=51%
   [ "$order" = documented ] || quorum=100%
   sed -e "s/^job: .*/job: $1/; s/press-/gw-/g; s/^model: .*/model: { kind: mlp, hidden: [64] }/" \
     -e "s/^training: .*/training: { learningRate: 0.05, epochs: 10 }/; s/^rounds: .*/rounds: { count: $rounds, quorum: $quorum }/" \
     "$root/samples/three-machines/job.yaml" >"$1.yaml"
-  operator "$old" job submit "$1.yaml" >>log || fail "The job is refused: $(tail log)"
+  operator "${2:-$old}" job submit "$1.yaml" >>log || fail "The job is refused: $(tail log)"
 }
 
 # Only gw-1 labels the fault.
