@@ -277,11 +277,13 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         }
     }
 
-    private static void Put(string file, string text) =>
-        IdentityFolder.Put(
-            file,
-            text.ReplaceLineEndings("\n").TrimEnd('\n'),
-            UnixFileMode.UserRead | UnixFileMode.UserWrite,
-            overwrite: true
-        );
+    // A running program connects again when its certificate's file is written, so a file that is right stays untouched.
+    private static void Put(string file, string text)
+    {
+        var wanted = text.ReplaceLineEndings("\n").TrimEnd('\n');
+        if (!File.Exists(file) || File.ReadAllText(file).TrimEnd('\n') != wanted)
+        {
+            IdentityFolder.Put(file, wanted, UnixFileMode.UserRead | UnixFileMode.UserWrite, overwrite: true);
+        }
+    }
 }

@@ -42,6 +42,19 @@ public sealed class FleetInitTests : IDisposable
     }
 
     [Fact]
+    public async Task A_second_call_touches_no_file_that_a_running_member_watches()
+    {
+        await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1");
+        var past = new DateTime(2020, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+        string[] files = [.. Directory.GetFiles(_folder["fleet", "press-1"]), .. Directory.GetFiles(_folder["fleet", "controller"])];
+        Array.ForEach(files, file => File.SetLastWriteTimeUtc(file, past));
+
+        await InitAsync("--broker", "mqtts://localhost", "--agents", "press-2");
+
+        Assert.Equal([past], files.Select(File.GetLastWriteTimeUtc).Distinct());
+    }
+
+    [Fact]
     public async Task What_the_owner_wrote_into_a_policy_stays_there()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
