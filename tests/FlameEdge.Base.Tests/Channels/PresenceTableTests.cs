@@ -47,7 +47,7 @@ public sealed class PresenceTableTests
     [InlineData("former", 6, false)]
     public void Only_a_later_leave_of_the_same_session_ends_a_presence(string session, long number, bool leaves)
     {
-        _table.Take(s_device, s_worker, new(s_worker.Value, new("a", 1, AliveNote.Online), 5) { Note = new("a", 1, 0) });
+        _table.Take(s_device, s_worker, new(s_worker.Value, new("a", 1, AliveNote.Online), 5) { Note = Note("a", 1) });
 
         _table.Take(s_device, s_worker, new(s_worker.Value, new(session, 1, AliveNote.Online), number));
 
