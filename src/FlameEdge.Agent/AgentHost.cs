@@ -1,9 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Hosting;
 using FlameEdge.Models;
-using FlameEdge.Onnx;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 

@@ -1,7 +1,5 @@
-using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
-using FlameEdge.Collaborative.Significance;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;

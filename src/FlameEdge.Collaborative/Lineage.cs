@@ -1,4 +1,3 @@
-using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Significance;

@@ -1,7 +1,5 @@
 using MQTTnet.Adapter;
 using MQTTnet.Diagnostics.Logger;
-using MQTTnet.Formatter;
-using MQTTnet.Packets;
 using MQTTnet.Server;
 
 namespace FlameEdge.Mqtt;

@@ -4,7 +4,6 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Files;
 using FlameEdge.State;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Telemetry;
 

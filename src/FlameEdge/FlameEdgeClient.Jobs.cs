@@ -1,9 +1,7 @@
-using FlameEdge.Channels;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Rounds;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using FlameEdge.Watching;

@@ -1,10 +1,8 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.State;
 using FlameEdge.Topology;

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Channels.Forms;
 using FlameEdge.Diagnostics;
-using FlameEdge.Tasklets.Messages;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;

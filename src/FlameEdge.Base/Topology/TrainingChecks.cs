@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>Reports training settings that have no effect together with the others, so that they are not silently ignored.</summary>

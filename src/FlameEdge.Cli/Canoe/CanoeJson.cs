@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlameEdge.Cli.Canoe.Broker;
-using FlameEdge.Cli.Output;
 using FlameEdge.Collaborative.Bench;
 using FlameEdge.Writing;
 

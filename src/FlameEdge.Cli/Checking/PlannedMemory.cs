@@ -1,4 +1,3 @@
-using FlameEdge.Control;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Declared;

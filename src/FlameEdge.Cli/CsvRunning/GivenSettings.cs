@@ -3,7 +3,6 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Checks;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;

@@ -1,5 +1,4 @@
 using FlameEdge.Agent;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 

@@ -3,7 +3,6 @@ using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Output;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;

@@ -2,7 +2,6 @@ using System.CommandLine;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using FlameEdge.Cli.Output;
 using FlameEdge.Models.Description;
 using FlameEdge.Predicting;
 using FlameEdge.Rounds;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Predicting;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Playing;

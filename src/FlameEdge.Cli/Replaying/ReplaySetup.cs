@@ -8,7 +8,6 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Replaying;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Cli.Searching;

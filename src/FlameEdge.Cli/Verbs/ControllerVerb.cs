@@ -10,7 +10,6 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
-using FlameEdge.Operating;
 using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 

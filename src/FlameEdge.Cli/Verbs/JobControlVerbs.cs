@@ -1,10 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent;
-using FlameEdge.Channels.Presence;
 using FlameEdge.Cli.Operating;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 

@@ -2,8 +2,6 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
-using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Writing;
 

@@ -5,7 +5,6 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;

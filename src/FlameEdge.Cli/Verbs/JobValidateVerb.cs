@@ -5,7 +5,6 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Checks;

@@ -4,8 +4,6 @@ using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Operating;
-using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Watching;
 using Spectre.Console;
 

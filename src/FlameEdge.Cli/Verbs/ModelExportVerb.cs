@@ -4,7 +4,6 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;

@@ -3,7 +3,6 @@ using System.Globalization;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
 using Spectre.Console;

@@ -2,7 +2,6 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;

@@ -1,5 +1,4 @@
 using FlameEdge.Agent.Serving;
-using FlameEdge.Cli.Verbs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;

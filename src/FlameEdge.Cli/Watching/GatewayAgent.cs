@@ -2,7 +2,6 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Serving;
-using FlameEdge.Agent.Systemd;
 using FlameEdge.Hosting;
 using FlameEdge.Running;
 using FlameEdge.State;

@@ -9,7 +9,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Watching;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using FlameEdge.Agent;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;

@@ -1,7 +1,6 @@
 using FlameEdge.Collaborative.Bench.Making;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
-using FlameEdge.Files;
 
 namespace FlameEdge.Collaborative.Bench;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Collaborative.Networks;
 using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Boosting;

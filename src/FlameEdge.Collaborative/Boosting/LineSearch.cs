@@ -1,5 +1,3 @@
-using FlameEdge.Collaborative.Networks;
-
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.IO.Hashing;
-using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Wire;
 
 namespace FlameEdge.Collaborative.Packets;

@@ -1,5 +1,4 @@
 using System.Numerics.Tensors;
-using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 

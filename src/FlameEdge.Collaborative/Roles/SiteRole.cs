@@ -1,4 +1,3 @@
-using FlameEdge.Channels;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Results;
 using FlameEdge.Collaborative.Streams;

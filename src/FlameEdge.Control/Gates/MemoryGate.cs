@@ -1,5 +1,4 @@
 using System.Globalization;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
 using FlameEdge.Models.Loops;

@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 

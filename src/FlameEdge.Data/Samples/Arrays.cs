@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Globalization;
 using System.IO.Compression;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Samples;

@@ -1,4 +1,3 @@
-using FlameEdge.Federated.Aggregation;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
 

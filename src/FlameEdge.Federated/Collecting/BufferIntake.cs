@@ -3,7 +3,6 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Exchange;
-using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.State;

@@ -1,4 +1,3 @@
-using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Privacy;

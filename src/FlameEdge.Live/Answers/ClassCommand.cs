@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using FlameEdge.Files;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;

@@ -1,10 +1,4 @@
-using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
-using FlameEdge.Live.Devices.Captions;
-using FlameEdge.Live.History;
-using FlameEdge.Live.Journal;
-using FlameEdge.Live.Numbers;
-using FlameEdge.Live.Questions;
 using FlameEdge.Live.Samples;
 using FlameEdge.Telemetry;
 

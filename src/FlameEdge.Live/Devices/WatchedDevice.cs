@@ -5,7 +5,6 @@ using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
-using FlameEdge.Live.Samples;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using FlameEdge.Files;
 using FlameEdge.Live.Detecting;
 using FlameEdge.State;
-using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Journal;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Channels;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Journal;

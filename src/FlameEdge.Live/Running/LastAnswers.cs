@@ -1,7 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Files;
-using FlameEdge.Live.Journal;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;

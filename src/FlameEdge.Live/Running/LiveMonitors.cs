@@ -1,4 +1,3 @@
-using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live;
@@ -9,7 +8,6 @@ using FlameEdge.Live.Journal;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;

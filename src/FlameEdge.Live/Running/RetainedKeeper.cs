@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;

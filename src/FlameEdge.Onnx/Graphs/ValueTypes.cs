@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs.Sizes;
 using FlameEdge.Onnx.Training;

@@ -3,7 +3,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
-using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters;

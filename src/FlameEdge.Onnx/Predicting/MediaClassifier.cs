@@ -3,7 +3,6 @@ using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Classifying;
-using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry.Media;
 using FlameEdge.Topology;

@@ -3,7 +3,6 @@ using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
-using FlameEdge.Parameters;
 
 namespace FlameEdge.Onnx.Training;
 

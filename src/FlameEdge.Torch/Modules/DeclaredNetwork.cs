@@ -1,6 +1,5 @@
 using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
-using TorchSharp;
 using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;

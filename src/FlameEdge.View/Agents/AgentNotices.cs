@@ -1,7 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
 using FlameEdge.Operating;
 
 namespace FlameEdge.View.Agents;

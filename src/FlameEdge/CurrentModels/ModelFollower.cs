@@ -1,7 +1,5 @@
-using FlameEdge.Control.Content;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 

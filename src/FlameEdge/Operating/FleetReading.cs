@@ -3,7 +3,6 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;

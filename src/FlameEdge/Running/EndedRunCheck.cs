@@ -1,4 +1,3 @@
-using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Federated;
 using FlameEdge.Files;

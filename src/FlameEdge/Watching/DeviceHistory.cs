@@ -7,7 +7,6 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
-using FlameEdge.Live.History;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;

@@ -1,4 +1,3 @@
-using System.Buffers;
 using FlameEdge.Files;
 using FlameEdge.Topology;
 

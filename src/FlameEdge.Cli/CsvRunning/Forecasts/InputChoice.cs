@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Cli.Output;
-using FlameEdge.Diagnostics;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;

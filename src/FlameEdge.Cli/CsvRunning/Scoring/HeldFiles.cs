@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Running;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Scoring;

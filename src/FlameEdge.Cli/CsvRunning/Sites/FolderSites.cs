@@ -1,5 +1,4 @@
 using FlameEdge.Running;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Sites;

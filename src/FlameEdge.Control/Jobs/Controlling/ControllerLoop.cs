@@ -9,7 +9,6 @@ using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
-using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Controlling;

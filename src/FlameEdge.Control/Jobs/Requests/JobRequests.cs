@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Posting;

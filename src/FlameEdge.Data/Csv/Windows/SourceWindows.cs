@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;

@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using FlameEdge.Collaborative;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Models.Modules;
-using FlameEdge.Parameters;
 using FlameEdge.Parameters.Tensors;
 
 namespace FlameEdge.Onnx.Predicting.Sites;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;

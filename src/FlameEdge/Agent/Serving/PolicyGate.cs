@@ -1,6 +1,5 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Control.Gates;
-using FlameEdge.Hosting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Serving;
