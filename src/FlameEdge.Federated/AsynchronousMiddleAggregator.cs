@@ -39,7 +39,6 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
     /// <summary>True if the worker's role fetches its model from another aggregator, and so is a middle tier.</summary>
     public static bool Fits(RoleContext context)
     {
-        ArgumentNullException.ThrowIfNull(context);
         return context.Job.Graph.Channels.Any(channel => channel.Has(context.Worker.Role, FunctionTags.Fetch));
     }
 

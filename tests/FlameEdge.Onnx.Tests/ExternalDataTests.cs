@@ -1,3 +1,4 @@
+using FlameEdge.Onnx.Graphs;
 using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -55,13 +56,13 @@ public class ExternalDataTests
             _ => { },
             path =>
             {
-                var whole = ModelInOneFile.Of(path);
+                var whole = ModelFile.Whole(path);
                 var expected = Learned(path);
 
                 ModelBytes.WithFile(whole, alone =>
                 {
                     Assert.Equal(expected, Learned(alone));
-                    Assert.Equal(whole, ModelInOneFile.Of(alone));
+                    Assert.Equal(whole, ModelFile.Whole(alone));
                 });
             }
         );

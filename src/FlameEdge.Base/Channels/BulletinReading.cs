@@ -14,7 +14,6 @@ internal static class BulletinReading
         CancellationToken cancellationToken
     )
     {
-        ArgumentNullException.ThrowIfNull(bulletin);
         using var deadline = new Deadline(bound, timeProvider, cancellationToken);
         try
         {

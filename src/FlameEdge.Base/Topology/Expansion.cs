@@ -15,7 +15,6 @@ internal static class Expansion
     /// </exception>
     public static JobPlan Expand(JobSpec job)
     {
-        ArgumentNullException.ThrowIfNull(job);
         var workers = new List<WorkerPlan>(job.Graph.Roles.Sum(CountOf));
         foreach (var role in job.Graph.Roles.OrderBy(role => role.Name.Value, StringComparer.Ordinal))
         {

@@ -35,8 +35,6 @@ internal static class TopicFilter
     /// <remarks>As in MQTT, a wildcard at the start never matches the broker's own topics, which begin with a dollar sign.</remarks>
     public static bool Covers(string allowed, string wanted)
     {
-        ArgumentNullException.ThrowIfNull(allowed);
-        ArgumentNullException.ThrowIfNull(wanted);
         if (wanted.StartsWith('$') && !allowed.StartsWith('$'))
         {
             return false;

@@ -7,9 +7,8 @@ namespace FlameEdge.Cli.Replaying;
 
 /// <summary>The parts of an agent's configuration that a replay uses.</summary>
 /// <param name="Settings">One dataset with its monitor.</param>
-/// <param name="HasMonitor">False if the agent does not watch the dataset.</param>
 /// <param name="State">The agent's state folder.</param>
-internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, string State)
+internal sealed record AgentFile(ReplaySettings Settings, string State)
 {
     private const int LargestBytes = 1 << 20;
 
@@ -39,7 +38,7 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
 
         var settings = ReplaySettings.Of(names[at], datasets[at]);
         var monitor = ItemsOf(agent, "monitors").Find(item => $"{item["dataset"]}" == names[at]);
-        return new(settings with { Monitor = monitor ?? settings.Monitor }, monitor is not null, agent.Settings.State);
+        return new(settings with { Monitor = monitor ?? settings.Monitor }, agent.Settings.State);
     }
 
     private static IReadOnlyList<ConfigLayer> LayersOf(string path)

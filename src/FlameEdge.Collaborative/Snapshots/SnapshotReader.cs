@@ -13,8 +13,6 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
 
     public bool IsAtEnd => _wire.Left == 0;
 
-    public bool Flag() => _wire.Byte() != 0;
-
     public int Whole() => (int)_wire.Int();
 
     public long Long() => (long)_wire.Long();

@@ -12,8 +12,6 @@ internal sealed class SnapshotWriter
 
     public ReadOnlySequence<byte> Bytes => new(_wire.Written);
 
-    public void Flag(bool value) => _wire.Byte((byte)(value ? 1 : 0));
-
     public void Whole(int value) => _wire.Int((uint)value);
 
     public void Long(long value) => _wire.Long((ulong)value);

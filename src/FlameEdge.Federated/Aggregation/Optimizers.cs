@@ -67,7 +67,7 @@ internal static class Optimizers
 internal sealed record Optimizer(Func<OptimizerSpec, ParameterLayout, IServerOptimizer> Server)
 {
     /// <summary>Creates the client's part of the algorithm; null if the client only trains.</summary>
-    public Func<OptimizerSpec, TrainingSpec, ParameterLayout, IClientCorrection>? Client { get; init; }
+    public Func<OptimizerSpec, TrainingSpec, ParameterLayout, ClientCorrection>? Client { get; init; }
 
     /// <summary>How strongly the client's steps are pulled towards the received model; null to use the job's training settings.</summary>
     public Func<OptimizerSpec, double>? Pull { get; init; }

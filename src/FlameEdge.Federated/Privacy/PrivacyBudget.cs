@@ -33,7 +33,6 @@ internal sealed class PrivacyBudget
     /// </summary>
     public static double? SamplingRateOf(JobSpec job)
     {
-        ArgumentNullException.ThrowIfNull(job);
         return job.Privacy is { Kind: PrivacySpec.Server }
             ? job.Graph.Channels.FirstOrDefault(channel => channel.Selector.Kind == SelectorSpec.Poisson)?.Selector.Rate
             : null;

@@ -13,7 +13,7 @@ namespace FlameEdge.Federated.Training;
 /// </summary>
 internal sealed class ClientStep : TrainerPart
 {
-    private readonly IClientCorrection? _correction;
+    private readonly ClientCorrection? _correction;
     private readonly ITrainer _trainer;
     private readonly ParameterLayout _model;
     private readonly float[]? _added;

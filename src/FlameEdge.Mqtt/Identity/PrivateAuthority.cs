@@ -35,7 +35,6 @@ internal sealed class PrivateAuthority
     /// </exception>
     public static PrivateAuthority Create(string path, TimeProvider time)
     {
-        ArgumentNullException.ThrowIfNull(time);
         var folder = new IdentityFolder(path);
         if (folder.HasAuthority)
         {
@@ -69,7 +68,6 @@ internal sealed class PrivateAuthority
     /// <exception cref="StateException">The folder has no authority.</exception>
     public static PrivateAuthority Open(string path, TimeProvider time)
     {
-        ArgumentNullException.ThrowIfNull(time);
         var folder = new IdentityFolder(path);
         return folder.HasAuthority
             ? new PrivateAuthority(folder, time)
@@ -83,7 +81,6 @@ internal sealed class PrivateAuthority
     /// <exception cref="StateException">The name has a certificate that is valid: rotate it.</exception>
     public IssuedIdentity Issue(IdentityRequest wanted)
     {
-        ArgumentNullException.ThrowIfNull(wanted);
         RequireSafe(wanted.Name);
         if (_folder.Find(wanted.Name) is { } present && present.Expires > _time.GetUtcNow())
         {

@@ -34,7 +34,6 @@ internal sealed class BrokerProbe
     /// </exception>
     public static async Task<BrokerFindings> RunAsync(MqttOptions options, string? name, CancellationToken cancellationToken)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var user = name ?? options.User ?? $"probe-{Guid.NewGuid():n}"[..18];
         if (!SafeName.IsSafe(user))
         {

@@ -8,9 +8,6 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
 {
     public Dataset Data => data;
 
-    /// <summary>The number of rows in the current batch.</summary>
-    public abstract int Rows { get; }
-
     /// <summary>The number of batches in one epoch.</summary>
     public abstract int BatchesPerEpoch { get; }
 

@@ -29,8 +29,6 @@ internal sealed class ShuffledFeed : BatchFeed
         _rest = _order.Rest is > 0 and var rest ? Tensors(rest, sampleShape) : null;
     }
 
-    public override int Rows => _bound;
-
     public override int BatchesPerEpoch => _order.BatchesPerEpoch;
 
     public override void Start(ulong seed) => _order.Start(seed);

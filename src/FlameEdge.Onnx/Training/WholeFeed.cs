@@ -22,8 +22,6 @@ internal sealed class WholeFeed : BatchFeed
         session.Bind(inputs.Labels, _labels);
     }
 
-    public override int Rows => Data.Count;
-
     public override int BatchesPerEpoch => 1;
 
     public override void Start(ulong seed)

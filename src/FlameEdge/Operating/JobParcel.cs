@@ -6,7 +6,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Loops;
-using FlameEdge.Onnx;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
 
@@ -145,7 +145,7 @@ internal sealed record JobParcel(
 
         if (model is not { IsOnlyWeights: true })
         {
-            return ModelInOneFile.Of;
+            return ModelFile.Whole;
         }
 
         if (isWithData)

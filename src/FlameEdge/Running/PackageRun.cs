@@ -33,7 +33,7 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         var logger = _loggers.CreateLogger("FlameEdge.Job");
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var observer = new ProgressObserver(progress, logger, stopping);
-        var run = new JobRun(RequestOf(plan, folder), plan, options.Parts, _loggers, TextWriter.Null);
+        var run = new JobRun(RequestOf(folder), plan, options.Parts, _loggers, TextWriter.Null);
         RunResults results;
         try
         {
@@ -68,7 +68,7 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         );
     }
 
-    private RunRequest RequestOf(JobPlan plan, string folder) =>
+    private RunRequest RequestOf(string folder) =>
         new()
         {
             Mqtt = options.Mqtt?.Copy() ?? new MqttOptions(),

@@ -9,20 +9,12 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 internal sealed class NormClipping : IRobustRule
 {
     private readonly double _limit;
-    private readonly IReadOnlyList<long>? _weights;
 
     /// <param name="limit">C, above 0.</param>
-    /// <param name="weights">The weight of each update, such as its sample count; null for equal weights.</param>
-    public NormClipping(double limit, IReadOnlyList<long>? weights = null)
+    public NormClipping(double limit)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        if (weights is not null && (weights.Count == 0 || weights.Any(weight => weight <= 0)))
-        {
-            throw new ArgumentException("weights must be positive", nameof(weights));
-        }
-
         _limit = limit;
-        _weights = weights;
     }
 
     /// <inheritdoc/>
@@ -46,11 +38,6 @@ internal sealed class NormClipping : IRobustRule
     /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
-        if (_weights is not null && _weights.Count != rows.Count)
-        {
-            throw new ArgumentException($"{_weights.Count} weights for {rows.Count} updates", nameof(rows));
-        }
-
         var tile = new UpdateTile(rows, result.Length, MinimumCount);
         var squares = new double[rows.Count];
         while (tile.MoveNext())
@@ -61,8 +48,7 @@ internal sealed class NormClipping : IRobustRule
             }
         }
 
-        var total = _weights?.Sum(weight => (double)weight) ?? rows.Count;
-        double[] factors = [.. squares.Select((square, row) => Factor(Math.Sqrt(square), _limit) * (_weights?[row] ?? 1) / total)];
+        double[] factors = [.. squares.Select(square => Factor(Math.Sqrt(square), _limit) / rows.Count)];
         while (tile.MoveNext())
         {
             TensorPrimitives.ConvertSaturating<double, float>(tile.Sum(factors), result.Slice(tile.Offset, tile.Length));

@@ -35,7 +35,7 @@ internal sealed class CorrectedRun
 
     public ServerOptimizer Server { get; }
 
-    public IReadOnlyList<IClientCorrection> Clients { get; }
+    public IReadOnlyList<ClientCorrection> Clients { get; }
 
     public double MeanWork { get; private set; }
 

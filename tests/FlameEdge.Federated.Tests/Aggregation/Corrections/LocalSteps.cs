@@ -40,7 +40,7 @@ internal static class LocalSteps
 
     /// <summary>A client's whole round: correction, steps, update.</summary>
     public static (float[] Model, float[] Change, float[] Second, double Work) Run(
-        IClientCorrection client,
+        ClientCorrection client,
         Gradient gradient,
         float[] received,
         ReadOnlySpan<float> shared,

@@ -75,7 +75,6 @@ public class RobustGoldenTests
                 Assert.Equal(pair.Second, NormClipping.Factor(pair.First, limit), 1e-12)
             );
             AssertRule(clipping.Doubles("mean"), new NormClipping(limit), item);
-            AssertRule(clipping.Doubles("weighted_mean"), new NormClipping(limit, Counts(item)), item);
             Assert.All(item.Rows("updates").Zip(clipping.Doubles("norms")), pair =>
             {
                 Assert.Equal(pair.Second, NormClipping.Clip(pair.First, limit), 1e-12 * Math.Max(1, pair.Second));
