@@ -46,12 +46,7 @@ internal sealed class SiteSnapshot(
         }
 
         reader.Random(training.Random);
-        foreach (var (label, value) in reader.Items(reader.Number).Index())
-        {
-            SnapshotReader.Require(label < recall.Length, "it has other classes");
-            recall[label] = value;
-        }
-
+        reader.NumbersUpTo(recall, "it has other classes");
         training.HeldBack = (float)reader.Number();
         if (reader.IsAtEnd)
         {

@@ -174,12 +174,7 @@ internal sealed class UnaidedLearner : IRemembered
     {
         ((IRemembered)_network).Read(reader);
         reader.Random(_random);
-        foreach (var (label, rows) in reader.Items(reader.Number).Index())
-        {
-            SnapshotReader.Require(label < _seen.Length, "it has other classes");
-            _seen[label] = rows;
-        }
-
+        reader.NumbersUpTo(_seen, "it has other classes");
         _lead = reader.Number();
     }
 }

@@ -1,9 +1,9 @@
-using FlameEdge.Onnx.Graphs;
 using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Models;
 using FlameEdge.Topology;

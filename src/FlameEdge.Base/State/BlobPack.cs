@@ -161,15 +161,5 @@ internal sealed class BlobPack
         return offset + SpaceFor(length) <= MaxFileBytes ? (index, offset) : null;
     }
 
-    private void Change(Action write)
-    {
-        try
-        {
-            write();
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw DurableFile.Unwritable(_path, error);
-        }
-    }
+    private void Change(Action write) => DurableFile.Change(_path, write);
 }

@@ -70,6 +70,33 @@ internal static partial class DurableFile
         }
     }
 
+    /// <summary>Reads a file; null if it is absent. A file that the disk cannot read gives no bytes, so it counts as damaged.</summary>
+    public static byte[]? ReadIfThere(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? File.ReadAllBytes(path) : null;
+        }
+        catch (IOException error) when (DiskState.IsDefect(error))
+        {
+            return [];
+        }
+    }
+
+    /// <summary>Runs a change of a file or a folder.</summary>
+    /// <exception cref="StateException">The place cannot be written.</exception>
+    public static void Change(string path, Action write)
+    {
+        try
+        {
+            write();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw Unwritable(path, error);
+        }
+    }
+
     /// <summary>Removes a file if it is there and can be removed.</summary>
     public static void TryDelete(string path)
     {

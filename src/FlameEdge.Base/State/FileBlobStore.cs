@@ -160,17 +160,10 @@ internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     private void RequireFolder()
     {
-        try
+        if (!_hasFolder)
         {
-            if (!_hasFolder)
-            {
-                DurableFile.CreateFolder(_folder);
-                _hasFolder = true;
-            }
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw DurableFile.Unwritable(_folder, error);
+            DurableFile.Change(_folder, () => DurableFile.CreateFolder(_folder));
+            _hasFolder = true;
         }
     }
 

@@ -68,6 +68,23 @@ internal sealed class Fields
 
     public string? Text(string key) => Scalar(key)?.Text;
 
+    /// <summary>Reads a list of at least one mapping, and reports a problem for anything else.</summary>
+    public List<SpecMapping> NamedItems(string key)
+    {
+        var items = Sequence(key)?.Items ?? [];
+        if (items.Count == 0)
+        {
+            Problems.Add(this[key] ?? Node, $"{Element}: {key} is missing or empty; name at least one");
+        }
+
+        foreach (var item in items.Where(item => item is not SpecMapping))
+        {
+            Problems.Add(item, $"{Element}: an item of {key} is {item.Kind}, but must be a mapping with a name");
+        }
+
+        return [.. items.OfType<SpecMapping>()];
+    }
+
     /// <summary>Reads a required value, and reports a problem if it is missing.</summary>
     public SpecScalar? Required(string key, string remedy)
     {

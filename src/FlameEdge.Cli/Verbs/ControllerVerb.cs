@@ -10,7 +10,6 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Cli.Verbs;
@@ -36,13 +35,7 @@ internal static class ControllerVerb
             DefaultValueFactory = _ => "controller-state",
             HelpName = "DIR",
         };
-        name.Validators.Add(static result =>
-        {
-            if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
-            {
-                result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
-            }
-        });
+        name.Validators.Add(NameOption.Check);
         var policy = new Option<string?>("--policy")
         {
             Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender is accepted",

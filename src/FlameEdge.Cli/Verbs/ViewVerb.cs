@@ -2,7 +2,6 @@ using System.CommandLine;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Watching;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -21,13 +20,7 @@ internal static class ViewVerb
             Description = "your name at the broker; needed if the broker gives rights by name",
             HelpName = "NAME",
         };
-        name.Validators.Add(static result =>
-        {
-            if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
-            {
-                result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
-            }
-        });
+        name.Validators.Add(NameOption.Check);
         verb.Add(name);
         var page = new PageArguments(verb, defaultPort: "a free one");
         var url = new PageUrlOption(verb, "address at which people open the dashboard through a proxy on this machine");

@@ -24,7 +24,7 @@ internal sealed class SmallFiles(Action<string>? warn = null)
     {
         lock (_gate)
         {
-            return _waiting.TryGetValue(path, out var file) ? file.Content : Stored(path);
+            return _waiting.TryGetValue(path, out var file) ? file.Content : DurableFile.ReadIfThere(path);
         }
     }
 
@@ -34,7 +34,7 @@ internal sealed class SmallFiles(Action<string>? warn = null)
     {
         lock (_gate)
         {
-            var stored = Stored(path);
+            var stored = DurableFile.ReadIfThere(path);
             try
             {
                 if (!IsSame(stored, content))
@@ -75,7 +75,7 @@ internal sealed class SmallFiles(Action<string>? warn = null)
             {
                 try
                 {
-                    if (IsSame(Stored(path), replaced))
+                    if (IsSame(DurableFile.ReadIfThere(path), replaced))
                     {
                         Store(path, content);
                     }
@@ -92,29 +92,10 @@ internal sealed class SmallFiles(Action<string>? warn = null)
 
     private static bool IsSame(byte[]? one, byte[]? other) => one is null == other is null && one.AsSpan().SequenceEqual(other);
 
-    private static byte[]? Stored(string path)
-    {
-        try
-        {
-            return File.Exists(path) ? File.ReadAllBytes(path) : null;
-        }
-        catch (IOException error) when (DiskState.IsDefect(error))
-        {
-            return [];
-        }
-    }
-
     private static void Store(string path, byte[] content)
     {
-        try
-        {
-            DurableFile.CreateFolder(Path.GetDirectoryName(Path.GetFullPath(path))!); // The full path of a file has a folder.
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw DurableFile.Unwritable(path, error);
-        }
-
+        // The full path of a file has a folder.
+        DurableFile.Change(path, () => DurableFile.CreateFolder(Path.GetDirectoryName(Path.GetFullPath(path))!));
         DurableFile.Write(path, new(content));
     }
 }

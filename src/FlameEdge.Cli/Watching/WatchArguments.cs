@@ -2,7 +2,6 @@ using System.CommandLine;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -32,13 +31,7 @@ internal sealed class WatchArguments
     /// <param name="isOfService">True to leave out the options that a service cannot have.</param>
     public WatchArguments(Command verb, bool isOfService = false)
     {
-        _name.Validators.Add(static result =>
-        {
-            if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
-            {
-                result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
-            }
-        });
+        _name.Validators.Add(NameOption.Check);
         verb.Add(_name);
         _notify = new(verb);
         Option[] all = isOfService ? [] : [_again, _wait, _health, _demo, _stay];

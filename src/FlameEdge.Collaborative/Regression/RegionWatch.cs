@@ -55,12 +55,7 @@ internal sealed class RegionWatch(int regionCount) : IRemembered
     void IRemembered.Read(SnapshotReader reader)
     {
         ((IRemembered)_trigger).Read(reader);
-        foreach (var (region, value) in reader.Items(reader.Number).Index())
-        {
-            SnapshotReader.Require(region < _recall.Length, "it has other regions");
-            _recall[region] = value;
-        }
-
+        reader.NumbersUpTo(_recall, "it has other regions");
         (_usual, _batches) = (reader.Number(), reader.Long());
     }
 }

@@ -65,6 +65,17 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         _wire.Take(8L * into.Length).CopyTo(MemoryMarshal.AsBytes(into));
     }
 
+    /// <summary>Reads doubles into the start of <paramref name="into"/>.</summary>
+    /// <param name="misfit">The cause to report if there are too many.</param>
+    public void NumbersUpTo(double[] into, string misfit)
+    {
+        foreach (var (index, value) in Items(Number).Index())
+        {
+            Require(index < into.Length, misfit);
+            into[index] = value;
+        }
+    }
+
     /// <exception cref="StateException">The condition is false.</exception>
     public static void Require(bool holds, string what)
     {

@@ -165,21 +165,8 @@ internal sealed class ModelDelivery(
     }
 
     /// <summary>Sends a worker the verdict on its update of round <paramref name="number"/>.</summary>
-    public void SendVerdict(WorkerId worker, int number, VerdictHead verdict)
-    {
-        var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
-        _sends.Send(
-            worker,
-            () =>
-                new Message
-                {
-                    Kind = MessageKind.Verdict,
-                    Round = number,
-                    Head = head,
-                },
-            () => inbox.Present.ContainsKey(worker)
-        );
-    }
+    public void SendVerdict(WorkerId worker, int number, VerdictHead verdict) =>
+        _sends.SendVerdict(worker, number, verdict, () => inbox.Present.ContainsKey(worker));
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();

@@ -79,21 +79,8 @@ internal sealed class ModelTickets(
     public void Clear() => _open = [];
 
     /// <summary>Answers an update that started from the model of <paramref name="round"/>.</summary>
-    public void SendVerdict(WorkerId worker, int round, VerdictHead verdict)
-    {
-        var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
-        _sends.Send(
-            worker,
-            () =>
-                new Message
-                {
-                    Kind = MessageKind.Verdict,
-                    Round = round,
-                    Head = head,
-                },
-            () => IsOnline(worker)
-        );
-    }
+    public void SendVerdict(WorkerId worker, int round, VerdictHead verdict) =>
+        _sends.SendVerdict(worker, round, verdict, () => IsOnline(worker));
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();

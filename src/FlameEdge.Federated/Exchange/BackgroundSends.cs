@@ -32,6 +32,23 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
     public Task Start(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
         _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
 
+    /// <summary>Like <see cref="Send"/>, for the verdict on an update.</summary>
+    public void SendVerdict(WorkerId to, int round, VerdictHead verdict, Func<bool> isWanted)
+    {
+        var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
+        Send(
+            to,
+            () =>
+                new Message
+                {
+                    Kind = MessageKind.Verdict,
+                    Round = round,
+                    Head = head,
+                },
+            isWanted
+        );
+    }
+
     /// <summary>Broadcasts a message once. The channel itself delivers it to workers that lag behind.</summary>
     public void Broadcast(Message message, int quorum) =>
         _sends.Add(async stopping =>

@@ -301,17 +301,7 @@ internal sealed class RunResults(
         }
     }
 
-    private static void Remove(string path)
-    {
-        try
-        {
-            BusyFile.Delete(path);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw DurableFile.Unwritable(path, error);
-        }
-    }
+    private static void Remove(string path) => DurableFile.Change(path, () => BusyFile.Delete(path));
 
     // External writers use a temporary name first, so that a half-written file never has a result's name.
     private void Produce(string name, Action<string> write, List<string> files) => Write(name, Exported(name, write), files);

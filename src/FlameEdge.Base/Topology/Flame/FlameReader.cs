@@ -35,12 +35,12 @@ internal sealed class FlameReader(SpecProblems problems)
             Training = model.Training,
             Rounds = model.Rounds,
         };
-        foreach (var role in Items(schema, "roles"))
+        foreach (var role in schema.NamedItems("roles"))
         {
             ReadRole(draft, new Fields(role, "role", FlameKeys.Role, problems), dataGroups);
         }
 
-        foreach (var channel in Items(schema, "channels"))
+        foreach (var channel in schema.NamedItems("channels"))
         {
             ReadChannel(draft, new Fields(channel, "channel", FlameKeys.Channel, problems), model);
         }
@@ -54,22 +54,6 @@ internal sealed class FlameReader(SpecProblems problems)
         }
 
         return draft;
-    }
-
-    private List<SpecMapping> Items(Fields schema, string key)
-    {
-        var items = schema.Sequence(key)?.Items ?? [];
-        if (items.Count == 0)
-        {
-            problems.Add(schema[key] ?? schema.Node, $"schema: {key} is missing or empty; name at least one");
-        }
-
-        foreach (var item in items.Where(item => item is not SpecMapping))
-        {
-            problems.Add(item, $"schema: an item of {key} is {item.Kind}, but must be a mapping with a name");
-        }
-
-        return [.. items.OfType<SpecMapping>()];
     }
 
     private void ReadRole(JobDraft draft, Fields role, Dictionary<string, (SpecScalar Name, List<DatasetGroupDraft> Groups)> dataGroups)

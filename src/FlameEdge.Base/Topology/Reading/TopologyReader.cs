@@ -6,31 +6,15 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
     public void Read(SpecMapping node)
     {
         var fields = new Fields(node, "topology", JobKeys.Topology, problems);
-        foreach (var item in Items(fields, "roles"))
+        foreach (var item in fields.NamedItems("roles"))
         {
             ReadRole(new Fields(item, "role", JobKeys.Role, problems));
         }
 
-        foreach (var item in Items(fields, "channels"))
+        foreach (var item in fields.NamedItems("channels"))
         {
             ReadChannel(new Fields(item, "channel", JobKeys.Channel, problems));
         }
-    }
-
-    private List<SpecMapping> Items(Fields topology, string key)
-    {
-        var items = topology.Sequence(key)?.Items ?? [];
-        if (items.Count == 0)
-        {
-            problems.Add(topology[key] ?? topology.Node, $"topology: {key} is missing or empty; name at least one");
-        }
-
-        foreach (var item in items.Where(item => item is not SpecMapping))
-        {
-            problems.Add(item, $"topology: an item of {key} is {item.Kind}, but must be a mapping with a name");
-        }
-
-        return [.. items.OfType<SpecMapping>()];
     }
 
     private void ReadRole(Fields role)

@@ -23,6 +23,19 @@ internal static class Hardware
             System = SystemName(),
         };
 
+    /// <summary>The text of a system file; null if it is absent or unreadable. Only administrators may read some of them.</summary>
+    public static string? ReadFile(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? File.ReadAllText(path) : null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
     private static long MainMemory() =>
         Lines("/proc/meminfo").FirstOrDefault(line => line.StartsWith("MemTotal:", StringComparison.Ordinal)) is { } line
         && long.TryParse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture, out var kilobytes)
@@ -68,15 +81,5 @@ internal static class Hardware
 
     private static string? First(string path) => Lines(path) is [var first, ..] ? first : null;
 
-    private static string[] Lines(string path)
-    {
-        try
-        {
-            return File.Exists(path) ? File.ReadAllLines(path) : [];
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            return [];
-        }
-    }
+    private static string[] Lines(string path) => ReadFile(path)?.ReplaceLineEndings("\n").Split('\n') ?? [];
 }

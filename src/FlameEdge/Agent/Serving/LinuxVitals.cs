@@ -14,7 +14,8 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
     public DeviceVitals Measure() => new(Resident(), Processor(), Temperature());
 
     private static long? Resident() =>
-        Read("/proc/self/statm")?.Split(' ') is [_, var pages, ..] && long.TryParse(pages, CultureInfo.InvariantCulture, out var count)
+        Hardware.ReadFile("/proc/self/statm")?.Split(' ') is [_, var pages, ..]
+        && long.TryParse(pages, CultureInfo.InvariantCulture, out var count)
             ? count * Environment.SystemPageSize
             : null;
 
@@ -38,7 +39,7 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
         )
         {
             if (
-                long.TryParse(Read(Path.Combine(zone, "temp"))?.Trim(), CultureInfo.InvariantCulture, out var thousandths)
+                long.TryParse(Hardware.ReadFile(Path.Combine(zone, "temp"))?.Trim(), CultureInfo.InvariantCulture, out var thousandths)
                 && thousandths is > 0 and < 200_000
             )
             {
@@ -47,17 +48,5 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
         }
 
         return hottest;
-    }
-
-    private static string? Read(string path)
-    {
-        try
-        {
-            return File.Exists(path) ? File.ReadAllText(path) : null;
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
     }
 }

@@ -44,7 +44,7 @@ internal sealed class RemoteConfiguration
         _numberFile = Path.Combine(local.Settings.State, "config.number");
         _signatureFile = Path.Combine(local.Settings.State, "config.signed");
         _stampFile = Path.Combine(local.Settings.State, "config.posted");
-        _stamp = ConfigStamp.Of(Read(_stampFile));
+        _stamp = ConfigStamp.Of(DurableFile.ReadIfThere(_stampFile));
         var kept = Kept(local.Settings);
         _started = TopicConfiguration.Of(local, local, policy, kept).Configuration;
         Present = TopicConfiguration.Of(local, _started, policy, kept);
@@ -61,7 +61,7 @@ internal sealed class RemoteConfiguration
     public Action<string> Replaced { get; init; } = static _ => { };
 
     /// <summary>Reads the stored text of the <c>config</c> topic from disk. Returns an empty text if none is stored.</summary>
-    public static ReadOnlyMemory<byte> Kept(AgentSettings settings) => Read(FileOf(settings)) ?? [];
+    public static ReadOnlyMemory<byte> Kept(AgentSettings settings) => DurableFile.ReadIfThere(FileOf(settings)) ?? [];
 
     /// <summary>Applies the topic's messages until cancelled, and passes each new configuration to <paramref name="changed"/>.</summary>
     public async Task RunAsync(IBulletin bulletin, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
@@ -169,25 +169,14 @@ internal sealed class RemoteConfiguration
 
     // A number is the time of its signature. So the time of a damaged file still keeps older texts out.
     private long KeptNumber() =>
-        Read(_numberFile) is not { } text ? 0
+        DurableFile.ReadIfThere(_numberFile) is not { } text ? 0
         : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
         : new DateTimeOffset(File.GetLastWriteTimeUtc(_numberFile)).AddMinutes(-1).ToUnixTimeMilliseconds();
 
     private AcceptedSignature? KeptSignature() =>
-        Encoding.UTF8.GetString(Read(_signatureFile) ?? []).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
-
-    // A file that the disk cannot read counts as a damaged one.
-    private static byte[]? Read(string path)
-    {
-        try
-        {
-            return File.Exists(path) ? File.ReadAllBytes(path) : null;
-        }
-        catch (IOException error) when (DiskState.IsDefect(error))
-        {
-            return [];
-        }
-    }
+        Encoding.UTF8.GetString(DurableFile.ReadIfThere(_signatureFile) ?? []).Split(' ', 2) is [var hash, var signer]
+            ? new(signer, hash)
+            : null;
 
     private void KeepSignature(NoticeSignature? signature)
     {
@@ -243,7 +232,7 @@ internal sealed class RemoteConfiguration
     private void KeepPrevious()
     {
         if (
-            ConfigStamp.With(Read(_file), null) is { Length: > 0 } previous
+            ConfigStamp.With(DurableFile.ReadIfThere(_file), null) is { Length: > 0 } previous
             && !previous.SequenceEqual(ConfigStamp.With(Present.Text, null))
         )
         {
@@ -255,7 +244,7 @@ internal sealed class RemoteConfiguration
 
     private void KeepStamp()
     {
-        if (_stamp != ConfigStamp.Of(Read(_stampFile)))
+        if (_stamp != ConfigStamp.Of(DurableFile.ReadIfThere(_stampFile)))
         {
             DurableFile.Write(_stampFile, new ReadOnlySequence<byte>(ConfigStamp.With("{}"u8.ToArray(), _stamp)));
         }

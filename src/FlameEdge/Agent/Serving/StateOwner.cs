@@ -98,15 +98,5 @@ internal static class StateOwner
         return folder;
     }
 
-    private static string Read(string file)
-    {
-        try
-        {
-            return File.Exists(file) ? File.ReadAllText(file).Trim('\0', '\n', ' ') : string.Empty;
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            return string.Empty; // Only administrators may read some of these files.
-        }
-    }
+    private static string Read(string file) => Hardware.ReadFile(file)?.Trim('\0', '\n', ' ') ?? string.Empty;
 }
