@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Models;
 using FlameEdge.Topology;
@@ -55,13 +56,13 @@ public class ExternalDataTests
             _ => { },
             path =>
             {
-                var whole = ModelInOneFile.Of(path);
+                var whole = ModelFile.Whole(path);
                 var expected = Learned(path);
 
                 ModelBytes.WithFile(whole, alone =>
                 {
                     Assert.Equal(expected, Learned(alone));
-                    Assert.Equal(whole, ModelInOneFile.Of(alone));
+                    Assert.Equal(whole, ModelFile.Whole(alone));
                 });
             }
         );

@@ -13,8 +13,6 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
 
     public bool IsAtEnd => _wire.Left == 0;
 
-    public bool Flag() => _wire.Byte() != 0;
-
     public int Whole() => (int)_wire.Int();
 
     public long Long() => (long)_wire.Long();
@@ -65,6 +63,17 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
     {
         Require(Count() == into.Length, "an array has another length");
         _wire.Take(8L * into.Length).CopyTo(MemoryMarshal.AsBytes(into));
+    }
+
+    /// <summary>Reads doubles into the start of <paramref name="into"/>.</summary>
+    /// <param name="misfit">The cause to report if there are too many.</param>
+    public void NumbersUpTo(double[] into, string misfit)
+    {
+        foreach (var (index, value) in Items(Number).Index())
+        {
+            Require(index < into.Length, misfit);
+            into[index] = value;
+        }
     }
 
     /// <exception cref="StateException">The condition is false.</exception>
