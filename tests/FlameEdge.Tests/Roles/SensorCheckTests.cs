@@ -42,8 +42,10 @@ public sealed class SensorCheckTests
         var last = await client.WatchJobAsync("sensor-check", Token).LastAsync(Token);
 
         Assert.True(last.State == Control.Jobs.JobPhase.Completed, $"{last.State}: {last.Reason}\n{north.Log}");
-        Assert.Equal(["pressure of press-2: 2147.4, usual is 149.5"], Findings(north.Log));
-        Assert.Equal(["vibration of press-5: 0.0, usual is 2.1"], Findings(south.Log));
+
+        // An agent withholds the four rows of the class 'worn', so these are the figures of the other twenty.
+        Assert.Equal(["pressure of press-2: 2144.3, usual is 149.8"], Findings(north.Log));
+        Assert.Equal(["vibration of press-5: 0.0, usual is 1.8"], Findings(south.Log));
     }
 
     private static FleetHost Hall(string name, int port, params string[] presses) =>
