@@ -288,16 +288,18 @@ public abstract class ChannelContract : IAsyncLifetime
     [Fact]
     public async Task A_worker_the_plan_does_not_put_here_is_not_seen()
     {
-        var fleet = new Fleet(1);
-        var (aggregator, trainers) = await SitAsync(fleet, 1);
+        var (aggregator, trainers) = await SitAsync(new Fleet(2), 2);
 
-        await SitAsync(new Fleet(2).TrainerEnd(1));
+        await SitAsync(new Fleet(3).TrainerEnd(2));
         await SitAsync(new Fleet(1, trainerAgent: _ => "elsewhere").TrainerEnd(0, incarnation: 9));
 
-        // The presence of the two has had its chance when the true trainer's later one arrives.
-        await trainers[0].Channel.JoinAsync(new PeerCard(7), Never).WaitAsync(Seat.Bound);
+        // The presence of the two has had its chance when the later one of another trainer arrives.
+        await trainers[1].Channel.JoinAsync(new PeerCard(7), Never).WaitAsync(Seat.Bound);
         await aggregator.UntilAsync(events => events.OfType<PeerJoined>().Any(joined => joined.Peer.Card.Samples == 7), "the new card");
-        Assert.Equal(new Peer(Fleet.Trainer(0), 1, new PeerCard(7)), Assert.Single(aggregator.Channel.Peers));
+        Assert.Equal(
+            [new Peer(Fleet.Trainer(0), 1, new PeerCard(0)), new Peer(Fleet.Trainer(1), 1, new PeerCard(7))],
+            aggregator.Channel.Peers.OrderBy(static peer => peer.Worker.Value, StringComparer.Ordinal)
+        );
     }
 
     [Fact]
