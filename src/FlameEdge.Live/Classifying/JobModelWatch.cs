@@ -125,12 +125,6 @@ internal sealed class JobModelWatch(
                 new(newest, true, 0, "the former model knew only one class"),
                 cancellationToken
             ),
-            // After "job revert" under a controller that is too old to name withdrawn models.
-            { Previous: { } previous } when previous == newest && models.Withdrawn is null => await SwitchAsync(
-                newest,
-                null,
-                cancellationToken
-            ),
             // A trial that waits for windows gives way to a newer model.
             { Trial: { } trial, Current: { } used } when newest is null || newest == trial.Hash || _undecided?.Hash != trial.Hash =>
                 await JudgeAsync(trial, used, cancellationToken),

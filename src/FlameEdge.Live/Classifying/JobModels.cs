@@ -45,7 +45,7 @@ internal sealed class JobModels(IStateStore state)
     public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) =>
         await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
 
-    /// <summary>The versions that the controller has taken back; null if it is too old to name them.</summary>
+    /// <summary>The versions that the controller has taken back; null before its first offer.</summary>
     internal IReadOnlyList<string>? Withdrawn { get; set; }
 
     /// <summary>Why the controller offers no model, by the model's name.</summary>
