@@ -18,7 +18,7 @@ internal static class UpgradeProblems
         {
             if (agent is { IsOfOtherRelease: true, Birth: { } birth } && core.MayWork(agent.Name))
             {
-                var effect = "Its monitors go on, but its jobs wait, and it gets no new model";
+                var effect = "Its monitors go on, but its jobs wait, and it neither gets a new model nor leaves a withdrawn one";
                 yield return Of(
                     agent.Name,
                     birth.Protocol,
