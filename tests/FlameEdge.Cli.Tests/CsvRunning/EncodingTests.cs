@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
@@ -47,6 +48,17 @@ public sealed class EncodingTests : IDisposable
         var run = await _files.RunAsync(_files.Press("a.csv"), "--label", "state", "--encoding", "ansi");
 
         Assert.Contains("--encoding ansi: there is no such encoding", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_encoding_for_data_on_board_is_refused_with_the_place_for_it()
+    {
+        var job = Path.Combine(SharedData.RepositoryRoot, "samples", "three-machines", "fleet.yaml");
+
+        var check = await Outcome.OfAsync("job", "validate", job, "--encoding", "windows-1252");
+
+        Assert.NotEqual(ExitCode.Ok, check.Code);
+        Assert.Contains("add csv: { encoding: windows-1252 } to it in their configuration", check.Error, StringComparison.Ordinal);
     }
 
     private string Cyrillic(string name, string text)

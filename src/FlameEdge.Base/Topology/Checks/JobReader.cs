@@ -51,7 +51,7 @@ internal static class JobReader
 
         SpecOverrides.Apply(file, overrides, JobKeys.Job, problems);
         Parameters.Replace(file, problems);
-        CsvFormReader.NameEncoding(file, encoding);
+        CsvFormReader.NameEncoding(file, encoding, problems);
 
         // Workers of other programs may have kinds that are unknown here.
         var known = programs is null || rolesHere is not null ? kinds.AmongOthersExceptTypingErrors() : kinds;

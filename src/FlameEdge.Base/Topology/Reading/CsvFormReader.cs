@@ -27,14 +27,24 @@ internal sealed class CsvFormReader(Fields dataset)
     }
 
     /// <summary>Sets <c>csv.encoding</c> in each dataset of a job that reads tables and names no encoding.</summary>
-    public static void NameEncoding(SpecMapping job, string? encoding)
+    public static void NameEncoding(SpecMapping job, string? encoding, SpecProblems problems)
     {
         if (encoding is null || (job["model"] as SpecMapping)?["kind"] is SpecScalar { Text: SourceSpec.OwnFormat })
         {
             return;
         }
 
-        foreach (var entry in ((job["datasets"] as SpecSequence)?.Items ?? []).OfType<SpecMapping>().Where(ReadsTables))
+        var entries = ((job["datasets"] as SpecSequence)?.Items ?? []).OfType<SpecMapping>().ToList();
+        if (!entries.Exists(ReadsTables) && entries.Find(static entry => (entry["path"] ?? entry["paths"]) is null) is { } onBoard)
+        {
+            problems.Add(
+                onBoard,
+                $"--encoding cannot change a dataset of the gateways; add csv: {{ encoding: {encoding} }} to it in their configuration. "
+                    + "If the job has failed, continue it with 'flame-edge job resume'"
+            );
+        }
+
+        foreach (var entry in entries.Where(ReadsTables))
         {
             if (entry["csv"] is null or SpecScalar { IsNull: true })
             {
