@@ -35,7 +35,6 @@ internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregato
 
     private protected override bool CanStillSucceed(CollectedRound collected) => collected.Unrefused > 0;
 
-    /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
         if (_collector is not null)

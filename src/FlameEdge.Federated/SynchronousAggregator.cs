@@ -38,7 +38,6 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
     // A robust rule may need more than the job's quorum.
     private int Quorum => Math.Max(Server.MinimumAfter(_hostile), Rounds.QuorumOf(_expected));
 
-    /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
         if (_collector is not null)

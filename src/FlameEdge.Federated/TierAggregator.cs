@@ -57,7 +57,6 @@ internal abstract class TierAggregator : IRole
 
     private protected RoundSpec Rounds => _context.Job.Rounds;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
@@ -67,7 +66,6 @@ internal abstract class TierAggregator : IRole
         )
         >> new Tasklet("finish", FinishAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_feed is not null)

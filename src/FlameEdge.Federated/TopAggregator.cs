@@ -97,7 +97,6 @@ internal abstract class TopAggregator : IRole
     // Each round of a solved model gives another part of it.
     private bool LacksSums => IsSolved && _rounds.Completed < _rounds.Count;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
@@ -107,7 +106,6 @@ internal abstract class TopAggregator : IRole
         )
         >> new Tasklet("finish", FinishAsync);
 
-    /// <inheritdoc/>
     public virtual async ValueTask DisposeAsync()
     {
         try

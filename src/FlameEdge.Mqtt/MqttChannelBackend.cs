@@ -13,7 +13,6 @@ internal sealed class MqttChannelBackend(MqttSession session, bool isDirect = fa
     /// <summary>The name of the backend that connects agents directly.</summary>
     public const string DirectName = "tcp";
 
-    /// <inheritdoc/>
     public string Name => isDirect ? DirectName : "mqtt";
 
     /// <inheritdoc/>
@@ -40,7 +39,6 @@ internal sealed class MqttChannelBackend(MqttSession session, bool isDirect = fa
         return ValueTask.FromResult<IChannel>(channel);
     }
 
-    /// <inheritdoc/>
     public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
         await session.SeenIncarnationAsync(ends, cancellationToken);
 

@@ -15,19 +15,16 @@ internal sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerF
     private readonly Dictionary<AgentId, AgentEnd> _agents = [];
     private bool _isDisposed;
 
-    /// <inheritdoc/>
     public string Name => "mqtt";
 
     /// <summary>The backend for <c>tcp</c> channels. It uses the same agents and sessions.</summary>
     public IChannelBackend Direct => new DirectEnds(this);
 
-    /// <inheritdoc/>
     public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
         await (await ConnectAsync(endpoint.Agent, cancellationToken).ConfigureAwait(false))
             .Backend.OpenAsync(endpoint, cancellationToken)
             .ConfigureAwait(false);
 
-    /// <inheritdoc/>
     public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
         await (await ConnectAsync(ends[0].Agent, cancellationToken).ConfigureAwait(false))
             .Session.SeenIncarnationAsync(ends, cancellationToken)

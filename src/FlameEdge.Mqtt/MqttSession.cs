@@ -164,13 +164,11 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     public ConnectionLoss? LastLoss => Control.LastLoss is { } control && !(Bulk.LastLoss?.Time > control.Time) ? control : Bulk.LastLoss;
 
     /// <summary>A problem that a person must solve, such as two agents with the same name; null if there is none.</summary>
-    /// <inheritdoc/>
     public string? Alert =>
         _name.IsDisputed
             ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
             : _obstacles.Any;
 
-    /// <inheritdoc/>
     public string? Obstacle => _obstacles.OfWorkers;
 
     /// <summary>Bytes over the broker since the session began.</summary>

@@ -58,13 +58,10 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         _calls = new(this, Free);
     }
 
-    /// <inheritdoc/>
     public ParameterLayout Layout { get; }
 
-    /// <inheritdoc/>
     public string? Notice => _model.Notice;
 
-    /// <inheritdoc/>
     public string Extension => ".onnx";
 
     /// <inheritdoc/>
@@ -74,13 +71,11 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
     /// </remarks>
     public IReadOnlyList<TapPoint> TapPoints => field ??= Evaluation.TapPoints.Of(_model);
 
-    /// <inheritdoc/>
     ISumSolver? ISummingTrainer.Solver => _sums;
 
     /// <summary>The name of the logits in the exported model.</summary>
     internal string LogitsName => _model.Logits;
 
-    /// <inheritdoc/>
     public void Initialize(ulong seed)
     {
         using var call = _calls.Enter();
@@ -108,7 +103,6 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         _state.Parameters.CopyTo(parameters);
     }
 
-    /// <inheritdoc/>
     public void ScaleLearningRate(double factor)
     {
         _calls.ThrowIfClosed();
@@ -151,7 +145,6 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         return rows.Count == 0 ? new TrainingResult(0, 0, 0) : local.Run(rows, seed, cancellationToken);
     }
 
-    /// <inheritdoc/>
     void ISummingTrainer.Sum(Dataset rows, Span<float> sums, CancellationToken cancellationToken)
     {
         using var call = _calls.Enter();
@@ -177,7 +170,6 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         return scorer.Score(rows, cancellationToken);
     }
 
-    /// <inheritdoc/>
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
         using var call = _calls.Enter();
@@ -188,7 +180,6 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         return new GuardedPass(new GradientPass(_model, _state, _classCount, [.. points], () => _rule, _training.Threads), _calls);
     }
 
-    /// <inheritdoc/>
     public void Export(string path)
     {
         var model = SlicedCopies.Join(Exported());
@@ -196,10 +187,8 @@ internal sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, I
         model.WriteTo(file);
     }
 
-    /// <inheritdoc/>
     ModelProto IOnnxNetwork.Exported() => SlicedCopies.Join(Exported());
 
-    /// <inheritdoc/>
     ModelProto IOnnxNetwork.Exported(ReadOnlySpan<float> values) => SlicedCopies.Join(Exported(values));
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>

@@ -6,7 +6,6 @@ namespace FlameEdge.Torch;
 /// <content>Lists a module's tensors for its model file.</content>
 internal sealed partial class TorchTrainer : IModuleTrainer
 {
-    /// <inheritdoc/>
     ModuleTensors IModuleTrainer.TensorsOf(string module, long maxBytes)
     {
         using var call = _calls.Enter();

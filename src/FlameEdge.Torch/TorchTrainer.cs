@@ -44,10 +44,8 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
         _calls = new(this, Free);
     }
 
-    /// <inheritdoc/>
     public ParameterLayout Layout => _network.Tensors.Layout;
 
-    /// <inheritdoc/>
     string? ITrainer.Notice => StartNotice is null || SpareNotice is null ? StartNotice ?? SpareNotice : $"{StartNotice}; {SpareNotice}";
 
     /// <summary>What the job's model file lacks; null for nothing.</summary>
@@ -58,7 +56,6 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
             ? $"{spare} of the network's {spare + classes} outputs are spare; the classes take the first {classes}"
             : null;
 
-    /// <inheritdoc/>
     public IReadOnlyList<TapPoint> TapPoints
     {
         get
@@ -68,7 +65,6 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
         }
     }
 
-    /// <inheritdoc/>
     public TapPoint? FrontEnd
     {
         get
@@ -78,14 +74,12 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
         }
     }
 
-    /// <inheritdoc/>
     TapPoint ILayerInputs.InputOf(int point)
     {
         using var call = _calls.Enter();
         return Taps.InputOf(_network, point);
     }
 
-    /// <inheritdoc/>
     public void Initialize(ulong seed)
     {
         using var call = _calls.Enter();
@@ -113,14 +107,12 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
         _network.Tensors.Values.CopyTo(parameters);
     }
 
-    /// <inheritdoc/>
     public void ScaleLearningRate(double factor)
     {
         using var call = _calls.Enter();
         _rule.Rate = _training.LearningRate * factor;
     }
 
-    /// <inheritdoc/>
     public void SetCorrection(ReadOnlySpan<float> correction)
     {
         using var call = _calls.Enter();
@@ -132,7 +124,6 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
         _rule.SetCorrection(correction);
     }
 
-    /// <inheritdoc/>
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
         using var call = _calls.Enter();
@@ -179,7 +170,6 @@ internal sealed partial class TorchTrainer : ITrainer, IGradientSource, IGradien
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken) =>
         WithScorer(data, scorer => scorer.Score(data, cancellationToken));
 
-    /// <inheritdoc/>
     float[] IRowLosses.LossesOf(Dataset data, CancellationToken cancellationToken) =>
         WithScorer(data, scorer => scorer.LossesOf(data, cancellationToken));
 

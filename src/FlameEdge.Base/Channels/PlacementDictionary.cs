@@ -9,16 +9,12 @@ internal sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId>
 {
     private volatile IReadOnlyDictionary<WorkerId, AgentId> _current = placement;
 
-    /// <inheritdoc/>
     public int Count => _current.Count;
 
-    /// <inheritdoc/>
     public IEnumerable<WorkerId> Keys => _current.Keys;
 
-    /// <inheritdoc/>
     public IEnumerable<AgentId> Values => _current.Values;
 
-    /// <inheritdoc/>
     public AgentId this[WorkerId key] => _current[key];
 
     /// <summary>Replaces the placement. Returns the workers that were removed or have moved.</summary>
@@ -32,13 +28,10 @@ internal sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId>
         ];
     }
 
-    /// <inheritdoc/>
     public bool ContainsKey(WorkerId key) => _current.ContainsKey(key);
 
-    /// <inheritdoc/>
     public bool TryGetValue(WorkerId key, [MaybeNullWhen(false)] out AgentId value) => _current.TryGetValue(key, out value);
 
-    /// <inheritdoc/>
     public IEnumerator<KeyValuePair<WorkerId, AgentId>> GetEnumerator() => _current.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

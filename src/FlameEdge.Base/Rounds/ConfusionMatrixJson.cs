@@ -14,7 +14,6 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
     // Precision and recall are rounded for reading. The counts beside them are exact.
     private const int Decimals = 4;
 
-    /// <inheritdoc/>
     public override ConfusionMatrix Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         var json = JsonElement.ParseValue(ref reader);
@@ -38,7 +37,6 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         }
     }
 
-    /// <inheritdoc/>
     public override void Write(Utf8JsonWriter writer, ConfusionMatrix value, JsonSerializerOptions options)
     {
         writer.WriteStartObject();

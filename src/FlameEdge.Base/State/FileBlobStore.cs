@@ -44,7 +44,6 @@ internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     /// <summary>Reports the progress of reads; null for none.</summary>
     internal DiskPulse? Pulse { get; init; }
 
-    /// <inheritdoc/>
     public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken)
     {
         RequireFolder();
@@ -62,7 +61,6 @@ internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     void IChecksumBlobStore.Flush() => _pack.Flush();
 
-    /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken)
     {
         if (PackedName.Parse(hash) is { } packed)
@@ -89,7 +87,6 @@ internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken)
     {
         if (PackedName.Parse(hash) is { } packed)
@@ -115,14 +112,12 @@ internal sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
         return null;
     }
 
-    /// <inheritdoc/>
     public ValueTask DeleteAsync(string hash, CancellationToken cancellationToken)
     {
         Delete(hash);
         return ValueTask.CompletedTask;
     }
 
-    /// <inheritdoc/>
     public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) => new(Names());
 
     /// <summary>The names of all blobs.</summary>

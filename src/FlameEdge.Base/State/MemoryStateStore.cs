@@ -13,10 +13,8 @@ internal sealed class MemoryStateStore : IStateStore
     private readonly Dictionary<string, Dictionary<string, byte[]>> _collections = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<WorkerId, MemoryBlobStore> _blobs = new();
 
-    /// <inheritdoc/>
     public IBlobStore BlobsOf(WorkerId worker) => _blobs.GetOrAdd(worker, _ => new MemoryBlobStore());
 
-    /// <inheritdoc/>
     public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -25,7 +23,6 @@ internal sealed class MemoryStateStore : IStateStore
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -34,7 +31,6 @@ internal sealed class MemoryStateStore : IStateStore
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -55,7 +51,6 @@ internal sealed class MemoryStateStore : IStateStore
         return ValueTask.CompletedTask;
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     private Dictionary<string, byte[]> DocumentsOf(string collection) =>

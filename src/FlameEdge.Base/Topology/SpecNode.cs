@@ -5,7 +5,6 @@ namespace FlameEdge.Topology.Reading;
 /// </summary>
 internal readonly record struct SpecPosition(string File, int Line = 0, int Column = 0)
 {
-    /// <inheritdoc/>
     public override string ToString() => Line == 0 ? File : $"{File}:{Line}:{Column}";
 }
 
@@ -37,7 +36,6 @@ internal sealed class SpecScalar(SpecPosition position, string text, bool isQuot
     /// <summary>True for <c>null</c>, <c>~</c> and an empty value.</summary>
     public bool IsNull { get; } = isNull;
 
-    /// <inheritdoc/>
     public override string Kind => IsNull ? "nothing" : $"'{Text}'";
 }
 
@@ -47,7 +45,6 @@ internal sealed class SpecSequence(SpecPosition position, IReadOnlyList<SpecNode
     /// <summary>The items, in the order of the file.</summary>
     public IReadOnlyList<SpecNode> Items { get; } = items;
 
-    /// <inheritdoc/>
     public override string Kind => "a list";
 }
 
@@ -72,7 +69,6 @@ internal sealed class SpecMapping : SpecNode
     /// <summary>The entries, in the order of the file, comments included.</summary>
     public IReadOnlyList<SpecEntry> Entries => _entries;
 
-    /// <inheritdoc/>
     public override string Kind => "a mapping";
 
     /// <summary>Compares the keys. Those of .NET's configuration may have any case.</summary>

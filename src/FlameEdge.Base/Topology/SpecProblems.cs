@@ -11,7 +11,6 @@ internal sealed record SpecProblem(SpecPosition Position, string Message)
     /// <summary>The message without the name of the key's element.</summary>
     internal string Why { get; init; } = string.Empty;
 
-    /// <inheritdoc/>
     public override string ToString() => $"{Position}: {Message}";
 }
 

@@ -27,7 +27,6 @@ internal sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
     /// <summary>μ: the site's usual error, in [0.02, 1].</summary>
     public double Reference => Math.Max(Floor, _mean);
 
-    /// <inheritdoc/>
     public bool Add(double value)
     {
         _errors += value;

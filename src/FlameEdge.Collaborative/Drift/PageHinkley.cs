@@ -15,7 +15,6 @@ internal sealed class PageHinkley(double tolerance = 0.005, double threshold = 2
     private double _sum;
     private double _least;
 
-    /// <inheritdoc/>
     public bool Add(double value)
     {
         _count++;

@@ -44,29 +44,22 @@ internal sealed class ValueBatches : IBatchSource
     /// <summary>The dataset's bands, as regions of the scaled value.</summary>
     public ValueRegions Regions { get; }
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
 
-    /// <inheritdoc/>
     public IReadOnlyList<int> SampleShape => _rows.SampleShape;
 
-    /// <inheritdoc/>
     public int WarmUp => _rows.WarmUp;
 
-    /// <inheritdoc/>
     public long? Length => _rows.Length;
 
-    /// <inheritdoc/>
     public bool MayAsk(long index) => _rows.MayAsk(index);
 
-    /// <inheritdoc/>
     public Batch At(long index)
     {
         var batch = _rows.At(index);
         return batch with { Values = _values.AsMemory(_rows.First(index), batch.Labels.Length) };
     }
 
-    /// <inheritdoc/>
     // _test is set, so _rows has test rows.
     public TestRows? Test(long index) => _test is null ? null : _rows.Test(index)! with { Values = _testValues };
 

@@ -34,13 +34,11 @@ internal sealed class DirectoryRole(RoleContext context) : IRole
 
     private TimeSpan Patience => context.Job.Rounds.Patience;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(() => !context.Job.Canoe.IsLive && _expectedWorkers is { IsOver: true }, new Tasklet("serve", ServeAsync))
         >> new Tasklet("leave", LeaveAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _sender.DisposeAsync();

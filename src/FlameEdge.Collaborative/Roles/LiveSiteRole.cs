@@ -36,13 +36,11 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private long _savedAt;
     private long? _askedAt;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(() => _messages!.IsOver, new Tasklet("hear", ReceiveAsync) >> new Tasklet("learn", LearnAsync))
         >> new Tasklet("leave", LeaveAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_rows is not null)

@@ -45,7 +45,6 @@ internal sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellati
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>
         (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(
@@ -58,7 +57,6 @@ internal sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellati
         >> new Tasklet("serve", ServeAsync)
         >> new Tasklet("leave", token => _messages!.LeaveAsync(token));
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_messages is not null)

@@ -7,10 +7,8 @@ namespace FlameEdge.Collaborative.Significance;
 /// </summary>
 internal sealed class ActivationSignificance : ISignificance
 {
-    /// <inheritdoc/>
     public string Name => "activation";
 
-    /// <inheritdoc/>
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var positive = Means(model, sample.Positives);

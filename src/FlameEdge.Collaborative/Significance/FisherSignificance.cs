@@ -6,10 +6,8 @@ namespace FlameEdge.Collaborative.Significance;
 /// <seealso href="https://arxiv.org/abs/1612.00796">Kirkpatrick et al. 2017, for the diagonal of the Fisher matrix as importance</seealso>
 internal sealed class FisherSignificance : ISignificance
 {
-    /// <inheritdoc/>
     public string Name => "fisher";
 
-    /// <inheritdoc/>
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var rows = sample.Positives.Length / model.FeatureCount;

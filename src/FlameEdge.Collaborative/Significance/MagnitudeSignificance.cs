@@ -6,10 +6,8 @@ namespace FlameEdge.Collaborative.Significance;
 /// <summary>Scores a unit by the norm of its input weights. It ignores class and data, and serves as a baseline.</summary>
 internal sealed class MagnitudeSignificance : ISignificance
 {
-    /// <inheritdoc/>
     public string Name => "magnitude";
 
-    /// <inheritdoc/>
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var scores = new float[model.Layers.Count - 1][];

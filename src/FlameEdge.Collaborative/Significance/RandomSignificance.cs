@@ -6,10 +6,8 @@ namespace FlameEdge.Collaborative.Significance;
 /// <summary>Scores units at random. It is the baseline that other criteria must beat.</summary>
 internal sealed class RandomSignificance(ulong seed) : ISignificance
 {
-    /// <inheritdoc/>
     public string Name => "random";
 
-    /// <inheritdoc/>
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var random = new PortableRandom(seed, (ulong)sample.Label);

@@ -9,10 +9,8 @@ namespace FlameEdge.Collaborative.Significance;
 /// <seealso href="https://arxiv.org/abs/1611.06440">Molchanov et al. 2017, for the first-order criterion in pruning</seealso>
 internal sealed class TaylorSignificance : ISignificance
 {
-    /// <inheritdoc/>
     public string Name => "taylor";
 
-    /// <inheritdoc/>
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var positive = Products(model, sample.Positives, sample.Label);

@@ -69,22 +69,16 @@ internal sealed class DatasetBatches : IBatchSource
         Length = job.Canoe.Batches is { } batches ? (long)WarmUp + batches : whole;
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
 
-    /// <inheritdoc/>
     public IReadOnlyList<int> SampleShape => _data.SampleShape;
 
-    /// <inheritdoc/>
     public int WarmUp { get; }
 
-    /// <inheritdoc/>
     public long? Length { get; }
 
-    /// <inheritdoc/>
     public bool MayAsk(long index) => index >= WarmUp;
 
-    /// <inheritdoc/>
     public Batch At(long index)
     {
         if (_order is not null)
@@ -100,7 +94,6 @@ internal sealed class DatasetBatches : IBatchSource
     /// <summary>The row at which a batch begins.</summary>
     internal int First(long index) => (int)Math.Min(index % _pass * _size, _data.Count - _size);
 
-    /// <inheritdoc/>
     public TestRows? Test(long index) =>
         _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
 

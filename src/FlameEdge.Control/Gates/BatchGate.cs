@@ -9,7 +9,6 @@ namespace FlameEdge.Control.Gates;
 /// <param name="largest">The maximum number of samples in a training step.</param>
 internal sealed class BatchGate(int largest) : IWorkGate
 {
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker) =>
         worker.Dataset is not null && job.TrainingOf(worker.Role).BatchSize is { } batch && batch > largest
             ? new($"batch: needs {batch}, at most {largest} here", IsForGood: true)

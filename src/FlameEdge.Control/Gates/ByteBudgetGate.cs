@@ -12,7 +12,6 @@ namespace FlameEdge.Control.Gates;
 /// <param name="sources">Lists the running workers.</param>
 internal sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget budget, GateSources sources) : IWorkGate
 {
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var needs = ThreadGate.RoleOf(job, worker).Needs.DailyBytes ?? 0;

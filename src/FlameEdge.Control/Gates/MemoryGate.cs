@@ -15,7 +15,6 @@ internal sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGa
     /// <summary>The prefix of this gate's reasons.</summary>
     internal const string ReasonStart = "memory: ";
 
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var limit = Math.Min(limitBytes, GroupLimit() ?? long.MaxValue);

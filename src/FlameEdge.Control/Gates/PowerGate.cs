@@ -10,7 +10,6 @@ namespace FlameEdge.Control.Gates;
 /// <param name="sources">The system folder that contains <c>class/power_supply/*</c>.</param>
 internal sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
 {
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var supplies = Figures.Folders(Path.Combine(sources.SysFolder, "class", "power_supply"));

@@ -15,7 +15,6 @@ internal sealed class StorageGate(long limitBytes, GateSources sources, TimeProv
     private readonly Lock _gate = new();
     private (long Stamp, long Bytes)? _measured;
 
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var needs = ThreadGate.RoleOf(job, worker).Needs.StorageBytes ?? 0;

@@ -18,7 +18,6 @@ internal sealed class TemperatureGate(int limitCelsius, GateSources sources) : I
     private readonly Lock _gate = new();
     private bool _isCooling;
 
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         if (Hottest() is not { } celsius)

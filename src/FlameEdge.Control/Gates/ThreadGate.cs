@@ -9,7 +9,6 @@ namespace FlameEdge.Control.Gates;
 /// <param name="threads">The number of threads for learning; at least 1.</param>
 internal sealed class ThreadGate(int threads) : IWorkGate
 {
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var engine = worker.Dataset is null ? 1 : job.TrainingOf(worker.Role).Threads;

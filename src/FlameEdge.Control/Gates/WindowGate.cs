@@ -12,7 +12,6 @@ internal sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider tim
 {
     private readonly DailyWindows _open = new(windows);
 
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var now = TimeOnly.FromDateTime(time.GetLocalNow().DateTime);

@@ -7,7 +7,6 @@ namespace FlameEdge.Control.Gates;
 /// <param name="sources">Lists the running workers.</param>
 internal sealed class WorkerCountGate(int limit, GateSources sources) : IWorkGate
 {
-    /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var running = sources.Running();

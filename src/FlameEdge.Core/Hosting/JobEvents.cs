@@ -22,7 +22,6 @@ internal sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, A
                 or Programs.Directory
                 or Programs.Coordinator;
 
-    /// <inheritdoc/>
     public void Happened(WorkerId worker, JobEvent happened)
     {
         if (happened.IsForAll && worker == own.Id)
@@ -31,25 +30,21 @@ internal sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, A
         }
     }
 
-    /// <inheritdoc/>
     public void Say(WorkerId worker, string line)
     {
         // Log lines are not published here.
     }
 
-    /// <inheritdoc/>
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
         // Rounds have topics of their own.
     }
 
-    /// <inheritdoc/>
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
         // Progress changes too often to be published.
     }
 
-    /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end)
     {
         // The job's state reports its end.

@@ -8,29 +8,21 @@ namespace FlameEdge.Hosting;
 /// <summary>Passes everything on to several observers, in their order.</summary>
 internal sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) : IJobObserver, ISiteResults
 {
-    /// <inheritdoc/>
     public void Say(WorkerId worker, string line) => Each(observer => observer.Say(worker, line));
 
-    /// <inheritdoc/>
     public void Say(string line) => Each(observer => observer.Say(line));
 
-    /// <inheritdoc/>
     public void RoundEnded(WorkerId worker, RoundResult round) => Each(observer => observer.RoundEnded(worker, round));
 
-    /// <inheritdoc/>
     public void RoundScored(WorkerId worker, RoundResult round) => Each(observer => observer.RoundScored(worker, round));
 
-    /// <inheritdoc/>
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected) =>
         Each(observer => observer.RoundProgress(worker, round, present, counted, expected));
 
-    /// <inheritdoc/>
     public void Happened(WorkerId worker, JobEvent happened) => Each(observer => observer.Happened(worker, happened));
 
-    /// <inheritdoc/>
     public void PersonalModelEnded(WorkerId worker, PersonalModel end) => Each(observer => observer.PersonalModelEnded(worker, end));
 
-    /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end) => Each(observer => observer.JobEnded(worker, end));
 
     string? ISiteResults.Store(WorkerId worker, SiteResult result) =>

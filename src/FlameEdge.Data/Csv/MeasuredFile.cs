@@ -218,7 +218,6 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
     public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells();
 
-    /// <inheritdoc/>
     bool IMeasuredRows.IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
 
     private int RowOf(int row) => _windows?.RowOf(row) ?? row;

@@ -6,11 +6,9 @@ namespace FlameEdge.Models.Loading;
 /// <summary>Datasets in files, and generated ones, as a <see cref="DatasetLoader"/> reads them.</summary>
 internal sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
 {
-    /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         loader.ReadAsync<DataReport?>(dataset, ready => ready.Survey(dataset), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
         loader.ReadAsync(
             dataset,
@@ -18,7 +16,6 @@ internal sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
             cancellationToken
         );
 
-    /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
         loader.ReadAsync(dataset, ready => ready.Complete(dataset, description), cancellationToken);
 }

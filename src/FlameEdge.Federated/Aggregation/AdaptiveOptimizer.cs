@@ -35,7 +35,6 @@ internal abstract class AdaptiveOptimizer : ServerOptimizer
         _second = AddState("v", Require(start, start >= 0, nameof(initialV), "at least 0"));
     }
 
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model)
     {
         Span<float> buffer = stackalloc float[TileLength];

@@ -12,6 +12,5 @@ internal sealed class FedAdagrad : AdaptiveOptimizer
     public FedAdagrad(ParameterLayout layout, double eta = 0.1, double beta1 = 0, double tau = 1e-3, double? initialV = null)
         : base(layout, eta, beta1, tau, initialV) { }
 
-    /// <inheritdoc/>
     protected override void AddSquares(Span<float> squares, Span<float> v) => TensorPrimitives.Add(v, squares, v);
 }

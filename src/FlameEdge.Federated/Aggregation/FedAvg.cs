@@ -13,7 +13,6 @@ internal sealed class FedAvg : ServerOptimizer
     public FedAvg(ParameterLayout layout, double eta = 1)
         : base(layout) => _eta = Require(eta, eta > 0, nameof(eta), "above 0");
 
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model) =>
         ParameterMath.AddScaled(round.Mean, _eta, model);
 }

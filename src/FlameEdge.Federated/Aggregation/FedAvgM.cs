@@ -25,7 +25,6 @@ internal sealed class FedAvgM : ServerOptimizer
         _momentum = AddState("momentum");
     }
 
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model)
     {
         var momentum = _momentum.Span.Slice(offset, model.Length);

@@ -21,10 +21,8 @@ internal sealed class FedDynServer : ServerOptimizer
         _h = AddState("h");
     }
 
-    /// <inheritdoc/>
     public override UpdateWeighting Weighting { get; init; } = UpdateWeighting.Uniform;
 
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model)
     {
         var h = _h.Span.Slice(offset, model.Length);

@@ -15,16 +15,12 @@ internal sealed class FedGftServer(ParameterLayout layout, double eta = 1) : ISe
     private readonly FedAvg _average = new(layout, eta);
     private readonly float[] _terms = new float[FairnessTerms.Count];
 
-    /// <inheritdoc/>
     public UpdateWeighting Weighting => _average.Weighting;
 
-    /// <inheritdoc/>
     public IReadOnlyList<StateVector> State => [new("fairness", _terms)];
 
-    /// <inheritdoc/>
     public ReadOnlyMemory<float> Shared => _terms;
 
-    /// <inheritdoc/>
     public void Step(in RoundChange round, Span<float> model)
     {
         if (round.MeanBeside.Length != _terms.Length)

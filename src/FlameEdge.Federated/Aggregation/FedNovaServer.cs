@@ -13,7 +13,6 @@ namespace FlameEdge.Federated.Aggregation;
 /// <seealso href="https://arxiv.org/abs/2007.07481">Wang et al. 2020, section 4</seealso>
 internal sealed class FedNovaServer(ParameterLayout layout) : ServerOptimizer(layout)
 {
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model) =>
         ParameterMath.AddScaled(round.Mean, (float)round.MeanWork, model);
 }

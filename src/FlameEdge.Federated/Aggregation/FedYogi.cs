@@ -27,7 +27,6 @@ internal sealed class FedYogi : AdaptiveOptimizer
     )
         : base(layout, eta, beta1, tau, initialV) => _beta2 = Require(beta2, beta2 is >= 0 and < 1, nameof(beta2), "in [0, 1)");
 
-    /// <inheritdoc/>
     protected override void AddSquares(Span<float> squares, Span<float> v)
     {
         for (var i = 0; i < v.Length; i++)

@@ -21,16 +21,12 @@ internal sealed class ScaffoldServer : ServerOptimizer
         _c = AddState("c");
     }
 
-    /// <inheritdoc/>
     public override UpdateWeighting Weighting { get; init; } = UpdateWeighting.Uniform;
 
-    /// <inheritdoc/>
     public override ReadOnlyMemory<float> Shared => _c;
 
-    /// <inheritdoc/>
     protected override bool NeedsSecond => true;
 
-    /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model)
     {
         ParameterMath.AddScaled(round.Mean, _eta, model);

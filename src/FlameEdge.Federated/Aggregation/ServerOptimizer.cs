@@ -17,19 +17,15 @@ internal abstract class ServerOptimizer : IServerOptimizer
     /// <exception cref="ArgumentException">The layout lists no tensors.</exception>
     protected ServerOptimizer(ParameterLayout layout) => (_layout, _runs) = (layout, LayoutRun.Of(layout));
 
-    /// <inheritdoc/>
     public virtual UpdateWeighting Weighting { get; init; }
 
-    /// <inheritdoc/>
     public IReadOnlyList<StateVector> State => _state;
 
-    /// <inheritdoc/>
     public virtual ReadOnlyMemory<float> Shared => default;
 
     /// <summary>True if every update carries a second vector.</summary>
     protected virtual bool NeedsSecond => false;
 
-    /// <inheritdoc/>
     public void Step(in RoundChange round, Span<float> model)
     {
         _layout.RequireLength(model);

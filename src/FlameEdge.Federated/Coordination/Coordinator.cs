@@ -41,13 +41,11 @@ internal sealed class Coordinator(RoleContext context) : IRole
     // The upper half of an incarnation counts the worker's placements.
     private int FormerPlans => (int)Math.Clamp(((_channels.Top.Endpoint.Incarnation >> 32) - 1) * PlansOfPlacement, 0, int.MaxValue / 2);
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> Loop.Until(() => _isOver, new Tasklet("coordinate", CoordinateAsync))
         >> new Tasklet("leave", LeaveAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_answers is not null)

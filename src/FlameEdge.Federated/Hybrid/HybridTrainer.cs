@@ -16,14 +16,12 @@ internal sealed class HybridTrainer(RoleContext context) : IRole
     private GroupLearner? _learner;
     private RingCircle? _circle;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
         >> Loop.Until(() => _learner?.End is not null || _circle?.End is not null, new Tasklet("step", token => _circle!.MoveAsync(token)))
         >> new Tasklet("finish", FinishAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_circle is not null)

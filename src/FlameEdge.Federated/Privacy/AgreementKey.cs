@@ -51,7 +51,6 @@ internal sealed class AgreementKey : IDisposable
         return key;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _pair.Dispose();
 
     private static ECDiffieHellman Import(ReadOnlySpan<byte> bytes, bool isPrivate)

@@ -163,7 +163,6 @@ internal sealed class SecureClient : IDisposable
     internal static byte[] PairKey(AgreementKey own, byte index, SecureMember other, string context) =>
         own.Agree(other.MaskKey, context, $"mask {Math.Min(index, other.Index)} {Math.Max(index, other.Index)}");
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         CryptographicOperations.ZeroMemory(_seed);

@@ -15,14 +15,12 @@ internal sealed class RingTrainer(RoleContext context) : IRole
     private RingLearner? _learner;
     private RingCircle? _circle;
 
-    /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
         >> Loop.Until(() => _learner?.CanTrain == false || _circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
         >> new Tasklet("finish", FinishAsync);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_circle is not null)

@@ -3,6 +3,5 @@ namespace FlameEdge.Federated.Selection;
 /// <summary>Selects all candidates, sorted by name.</summary>
 internal sealed class AllSelector : ISelector
 {
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) => Draw.ByName(candidates);
 }

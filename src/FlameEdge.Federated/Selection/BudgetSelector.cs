@@ -19,7 +19,6 @@ internal sealed class BudgetSelector : ISelector
         _budget = budget;
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var chosen = new List<Candidate>();

@@ -24,7 +24,6 @@ internal sealed class DeadlineSelector : ISelector
         _seed = seed;
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var sides = Draw.ByName(candidates).ToLookup(candidate => candidate.Duration is null || candidate.Duration <= _deadline);

@@ -60,7 +60,6 @@ internal sealed class OortSelector : ISelector
         }
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var plan = Plan(round, candidates);

@@ -23,7 +23,6 @@ internal sealed class PoissonSelector : ISelector
         _seed = seed;
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var random = Draw.Generator(_seed, round);

@@ -34,6 +34,5 @@ internal sealed class PowerOfChoiceSelector : ISelector
     public IReadOnlyList<Candidate> Choose(IEnumerable<Candidate> drawn) =>
         [.. Draw.ByName(drawn).OrderByDescending(candidate => candidate.Loss ?? double.PositiveInfinity).Take(_count)];
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) => Choose(DrawCandidates(round, candidates));
 }

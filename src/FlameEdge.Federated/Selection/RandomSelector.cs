@@ -16,7 +16,6 @@ internal sealed class RandomSelector : ISelector
         _seed = seed;
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) =>
         Draw.Uniform(Draw.ByName(candidates), _count, Draw.Generator(_seed, round));
 }

@@ -25,10 +25,8 @@ internal interface INumberModel : IWindowClassifier
     /// </returns>
     float[] Predict(IReadOnlyList<float[]> windows);
 
-    /// <inheritdoc/>
     IReadOnlyList<string> IWindowClassifier.Classes => [];
 
-    /// <inheritdoc/>
     (string Class, double Confidence)? IWindowClassifier.Classify(ReadOnlySpan<float> window) => null;
 }
 

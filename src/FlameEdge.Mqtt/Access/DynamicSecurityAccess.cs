@@ -18,14 +18,11 @@ internal sealed class DynamicSecurityAccess : IAccessWriter
     /// <summary>The start of the names of FlameEdge's roles. The user's name follows.</summary>
     internal const string RolePrefix = "flameedge-";
 
-    /// <inheritdoc/>
     public string Product => "mosquitto-dynsec";
 
-    /// <inheritdoc/>
     public string Advice =>
         $"publish it on {CommandTopic} as an administrator, or let --apply do so; 'already exists' in the answers is harmless";
 
-    /// <inheritdoc/>
     public string Write(AccessList list) =>
         Commands(json =>
         {

@@ -60,7 +60,6 @@ internal sealed class BrokerRelay : IAsyncDisposable
                 $"{broker}: bytes can be counted without TLS only; name the broker's plain port, mqtt://host:port"
             );
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _tasks.DisposeAsync();

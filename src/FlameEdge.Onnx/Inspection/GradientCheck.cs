@@ -94,7 +94,6 @@ internal sealed class GradientCheck : IDisposable
         return check.Compare();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _forward.Dispose();

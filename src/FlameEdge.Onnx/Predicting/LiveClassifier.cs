@@ -29,13 +29,10 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         _row = new float[places.Length];
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
 
-    /// <inheritdoc/>
     public bool NeedsScale => _predictor.Description.Standardize == "local";
 
-    /// <inheritdoc/>
     DescribedWindow? IWindowedModel.Window => _predictor.Description.Window;
 
     /// <summary>Opens a job's predictor, a classifier that the user made elsewhere, or the file of a module that an engine has.</summary>
@@ -121,11 +118,9 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
     }
 
-    /// <inheritdoc/>
     public void ScaleBy(IReadOnlyList<float[]> windows) =>
         _predictor.StandardizeBy([new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], [])]);
 
-    /// <inheritdoc/>
     public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window)
     {
         for (var column = 0; column < _places.Length; column++)
@@ -145,7 +140,6 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         return found.Index >= 0 ? (found.Class, found.Confidence) : null;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _predictor.Dispose();
 
     /// <summary>The classes of an autoencoder: the healthy one, and that of an error above its limit.</summary>

@@ -21,7 +21,6 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
 {
     private readonly DatasetLoader _loader = new();
 
-    /// <inheritdoc/>
     public async Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         if (!IsCollected(dataset))
@@ -45,7 +44,6 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
             : TelemetryReports.Of(dataset, settings, rows);
     }
 
-    /// <inheritdoc/>
     public async Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken)
     {
         if (!IsCollected(dataset))
@@ -71,11 +69,9 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
         );
     }
 
-    /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
         files.CompleteAsync(dataset, description, cancellationToken);
 
-    /// <inheritdoc/>
     Task IFollowedDatasets.FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) =>
         IsCollected(dataset)
             ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
@@ -84,15 +80,12 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
                     + "name it in the section telemetry of the agent's configuration"
             );
 
-    /// <inheritdoc/>
     Task IFollowedDatasets.PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         collector?.PassAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
 
-    /// <inheritdoc/>
     Task<string?> IFollowedDatasets.AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
         collector?.AddClassAsync(dataset.Id, name, cancellationToken) ?? Task.FromResult<string?>("this agent collects no telemetry");
 
-    /// <inheritdoc/>
     Task IFollowedDatasets.ChangeClassesAsync(DatasetSpec dataset, ClassChanges changes, CancellationToken cancellationToken) =>
         collector?.ChangeClassesAsync(dataset.Id, changes, cancellationToken) ?? Task.CompletedTask;
 

@@ -8,10 +8,8 @@ internal sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 
     private readonly Lock _gate = new();
     private readonly List<MemoryChannel> _opened = [];
 
-    /// <inheritdoc/>
     public string Name => "memory";
 
-    /// <inheritdoc/>
     public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken)
     {
         var channel = new MemoryChannel(hub, endpoint, mailboxCapacity);

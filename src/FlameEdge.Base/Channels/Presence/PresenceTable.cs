@@ -166,7 +166,6 @@ internal sealed partial class PresenceTable(
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (_gate)

@@ -308,7 +308,6 @@ internal sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         lock (_gate)

@@ -4,13 +4,10 @@ namespace FlameEdge.Models.Loops;
 /// <param name="arrays">The arrays, which are changed in place.</param>
 internal sealed class ArrayWeights(IReadOnlyDictionary<string, float[]> arrays) : IWeights
 {
-    /// <inheritdoc/>
     public IReadOnlyList<WeightTensor> Tensors { get; } =
     [.. arrays.Select(static array => new WeightTensor(array.Key, [array.Value.Length]) { IsFlat = true })];
 
-    /// <inheritdoc/>
     public void Read(string name, Span<float> values) => arrays[name].CopyTo(values);
 
-    /// <inheritdoc/>
     public void Write(string name, ReadOnlySpan<float> values) => values.CopyTo(arrays[name]);
 }

@@ -14,16 +14,12 @@ internal sealed class BFloat16Values : ValueFormat
     private const uint Infinity = 0x7F80_0000;
     private const uint QuietBit = 0x0040_0000;
 
-    /// <inheritdoc/>
     public override string Name => "bfloat16";
 
-    /// <inheritdoc/>
     public override byte Id => 2;
 
-    /// <inheritdoc/>
     public override long BytesOf(int count) => 2L * count;
 
-    /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
     {
         var source = MemoryMarshal.Cast<float, uint>(values);
@@ -47,7 +43,6 @@ internal sealed class BFloat16Values : ValueFormat
         }
     }
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer)
     {
         var source = MemoryMarshal.Cast<byte, ushort>(bytes);

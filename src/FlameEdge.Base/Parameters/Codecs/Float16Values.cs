@@ -11,23 +11,18 @@ namespace FlameEdge.Parameters.Codecs;
 /// </summary>
 internal sealed class Float16Values : ValueFormat
 {
-    /// <inheritdoc/>
     public override string Name => "float16";
 
-    /// <inheritdoc/>
     public override byte Id => 1;
 
-    /// <inheritdoc/>
     public override long BytesOf(int count) => 2L * count;
 
-    /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
     {
         TensorPrimitives.ConvertToHalf(values, MemoryMarshal.Cast<byte, Half>(bytes));
         Reverse(bytes);
     }
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer)
     {
         if (BitConverter.IsLittleEndian)

@@ -6,23 +6,18 @@ namespace FlameEdge.Parameters.Codecs;
 /// <summary>Uncompressed values: IEEE 754 binary32, little-endian.</summary>
 internal sealed class Float32Values : ValueFormat
 {
-    /// <inheritdoc/>
     public override string Name => "float32";
 
-    /// <inheritdoc/>
     public override byte Id => 0;
 
-    /// <inheritdoc/>
     public override long BytesOf(int count) => 4L * count;
 
-    /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
     {
         MemoryMarshal.AsBytes(values).CopyTo(bytes);
         Reverse(bytes);
     }
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer)
     {
         if (BitConverter.IsLittleEndian)

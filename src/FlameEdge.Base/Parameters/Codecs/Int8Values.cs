@@ -19,19 +19,14 @@ internal sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueForma
 
     private static int Lanes => Vector<float>.Count;
 
-    /// <inheritdoc/>
     public override string Name => Block == UsualBlock ? "int8" : $"int8 {Block}";
 
-    /// <inheritdoc/>
     public override byte Id => 3;
 
-    /// <inheritdoc/>
     public override int Block => block;
 
-    /// <inheritdoc/>
     public override long BytesOf(int count) => count + ((((long)count + block - 1) / block) * ScaleBytes);
 
-    /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
     {
         for (; values.Length > 0; values = values[Math.Min(block, values.Length)..])
@@ -44,7 +39,6 @@ internal sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueForma
         }
     }
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer)
     {
         for (var rest = buffer; rest.Length > 0; rest = rest[Math.Min(block, rest.Length)..])

@@ -17,20 +17,15 @@ internal sealed class SignValues(int block = SignValues.UsualBlock) : ValueForma
 
     private const int ScaleBytes = 4;
 
-    /// <inheritdoc/>
     public override string Name => Block == UsualBlock ? "sign" : $"sign {Block}";
 
-    /// <inheritdoc/>
     public override byte Id => 4;
 
-    /// <inheritdoc/>
     public override int Block => block;
 
-    /// <inheritdoc/>
     public override long BytesOf(int count) =>
         (count / block * (ScaleBytes + BitBytes(block))) + (count % block == 0 ? 0 : ScaleBytes + BitBytes(count % block));
 
-    /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
     {
         for (; values.Length > 0; values = values[Math.Min(block, values.Length)..])
@@ -42,7 +37,6 @@ internal sealed class SignValues(int block = SignValues.UsualBlock) : ValueForma
         }
     }
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer)
     {
         for (var rest = buffer; rest.Length > 0; rest = rest[Math.Min(block, rest.Length)..])

@@ -100,7 +100,6 @@ internal sealed partial class FleetAgent : IDisposable
         _tasks.Recheck();
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _core.Compute.Dispose();
 
     /// <summary>Runs until cancelled. Then stops the workers and publishes the disconnected state.</summary>

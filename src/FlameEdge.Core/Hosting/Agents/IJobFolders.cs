@@ -25,6 +25,5 @@ internal interface IJobFolders
 /// <param name="Generation">The identifier of the submission: 12 hex digits.</param>
 internal readonly record struct JobKey(JobId Job, string Generation)
 {
-    /// <inheritdoc/>
     public override string ToString() => $"{Job}.{Generation}";
 }

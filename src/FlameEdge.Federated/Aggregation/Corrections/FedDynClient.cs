@@ -20,17 +20,14 @@ internal sealed class FedDynClient : ClientCorrection
         _gradient = AddState("gradient");
     }
 
-    /// <inheritdoc/>
     public override double Proximal { get; }
 
-    /// <inheritdoc/>
     protected override bool Correct(ReadOnlySpan<float> shared, Span<float> correction)
     {
         TensorPrimitives.Negate(_gradient.Span, correction);
         return true;
     }
 
-    /// <inheritdoc/>
     protected override double Finish(in LocalWork work, Span<float> change, Span<float> second)
     {
         foreach (var run in Runs)

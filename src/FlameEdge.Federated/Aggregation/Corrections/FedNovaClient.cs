@@ -41,7 +41,6 @@ internal sealed class FedNovaClient : ClientCorrection
         _pull = learningRate * mu;
     }
 
-    /// <inheritdoc/>
     public override double Proximal { get; }
 
     /// <summary>‖a‖₁ of that many local steps.</summary>
@@ -61,7 +60,6 @@ internal sealed class FedNovaClient : ClientCorrection
         return work;
     }
 
-    /// <inheritdoc/>
     protected override double Finish(in LocalWork work, Span<float> change, Span<float> second) =>
         Normalize(change, work.Steps, work.RateFactor);
 

@@ -15,6 +15,5 @@ internal sealed class FedProxClient : ClientCorrection
         Proximal = mu;
     }
 
-    /// <inheritdoc/>
     public override double Proximal { get; }
 }

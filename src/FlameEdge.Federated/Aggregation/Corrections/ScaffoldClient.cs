@@ -28,10 +28,8 @@ internal sealed class ScaffoldClient : ClientCorrection
         _shared = new float[layout.Length];
     }
 
-    /// <inheritdoc/>
     public override bool SendsSecond => true;
 
-    /// <inheritdoc/>
     protected override bool Correct(ReadOnlySpan<float> shared, Span<float> correction)
     {
         Layout.RequireLength(shared);
@@ -40,7 +38,6 @@ internal sealed class ScaffoldClient : ClientCorrection
         return true;
     }
 
-    /// <inheritdoc/>
     protected override double Finish(in LocalWork work, Span<float> change, Span<float> second)
     {
         second.Clear();

@@ -20,7 +20,6 @@ internal sealed class Bulyan : IRobustRule
         _attackers = attackers;
     }
 
-    /// <inheritdoc/>
     public int MinimumCount => (4 * _attackers) + 3;
 
     /// <summary>The indices of the picks, in the order they are picked.</summary>
@@ -41,7 +40,6 @@ internal sealed class Bulyan : IRobustRule
         return picks;
     }
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         int[] picks = [.. Select(rows).Order()];

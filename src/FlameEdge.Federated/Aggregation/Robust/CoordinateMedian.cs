@@ -7,10 +7,8 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 1</seealso>
 internal sealed class CoordinateMedian : IRobustRule
 {
-    /// <inheritdoc/>
     public int MinimumCount => 1;
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         var tile = new UpdateTile(rows, result.Length, MinimumCount);

@@ -38,10 +38,8 @@ internal sealed class GeometricMedian : IRobustRule
         _tolerance = tolerance;
     }
 
-    /// <inheritdoc/>
     public int MinimumCount => 1;
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         if (_weights is not null && _weights.Count != rows.Count)

@@ -33,12 +33,9 @@ internal sealed class MemoryRows : IUpdateRows
         _rows = rows;
     }
 
-    /// <inheritdoc/>
     public int Count => _rows.Count;
 
-    /// <inheritdoc/>
     public int Length => _rows[0].Length;
 
-    /// <inheritdoc/>
     public void Read(int row, int offset, Span<float> values) => _rows[row].Span.Slice(offset, values.Length).CopyTo(values);
 }

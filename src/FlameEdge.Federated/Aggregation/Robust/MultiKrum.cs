@@ -21,7 +21,6 @@ internal sealed class MultiKrum : IRobustRule
         _kept = kept;
     }
 
-    /// <inheritdoc/>
     public int MinimumCount => Math.Max((2 * _attackers) + 3, _kept);
 
     /// <summary>The indices of the updates that the rule would average, best score first.</summary>
@@ -34,7 +33,6 @@ internal sealed class MultiKrum : IRobustRule
         return [.. all.OrderBy(i => scores[i]).Take(_kept)]; // The sort is stable, so the lowest index wins a tie.
     }
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         int[] selected = [.. Select(rows).Order()];

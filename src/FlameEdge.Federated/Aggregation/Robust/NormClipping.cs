@@ -17,7 +17,6 @@ internal sealed class NormClipping : IRobustRule
         _limit = limit;
     }
 
-    /// <inheritdoc/>
     public int MinimumCount => 1;
 
     /// <summary>The factor that scales an update of this norm down to the limit, in (0, 1].</summary>
@@ -35,7 +34,6 @@ internal sealed class NormClipping : IRobustRule
         return norm;
     }
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         var tile = new UpdateTile(rows, result.Length, MinimumCount);

@@ -15,10 +15,8 @@ internal sealed class TrimmedMean : IRobustRule
         _trim = trim;
     }
 
-    /// <inheritdoc/>
     public int MinimumCount => (2 * _trim) + 1;
 
-    /// <inheritdoc/>
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         var tile = new UpdateTile(rows, result.Length, MinimumCount);
