@@ -315,7 +315,6 @@ internal sealed partial class Exchange : IAsyncDisposable
     /// <summary>Counts a message that does not name its sender.</summary>
     public void TakeNameless(AgentId agent) => _drops.CountMalformed(new(agent.Value), "the message does not begin with its sender's name");
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         lock (_gate)
