@@ -218,7 +218,8 @@ internal sealed class CsvTable
 
     /// <summary>A cache key that differs whenever files are read differently.</summary>
     public static string KeyOf(CsvSpec spec) =>
-        $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{spec.IsHeaderRemote}|{spec.Encoding}|{CsvColumns.Joined(spec.Missing)}";
+        $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}{(spec.IsHeaderRemote ? '?' : null)}|{CsvColumns.Joined(spec.Missing)}"
+        + (spec.Encoding is null ? string.Empty : $"|{spec.Encoding}");
 
     /// <summary>A column read as numbers; null if the file has none of this name.</summary>
     public NumberColumn? Numbers(string column) => _numbers.GetValueOrDefault(column) ?? _numbers.GetValueOrDefault(NameLike(column));
