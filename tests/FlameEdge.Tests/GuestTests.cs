@@ -1,8 +1,8 @@
 using FlameEdge.Agent;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 
 namespace FlameEdge.Tests;
 

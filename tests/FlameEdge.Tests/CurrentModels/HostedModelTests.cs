@@ -1,9 +1,9 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 

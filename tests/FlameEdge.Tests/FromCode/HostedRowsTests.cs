@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Models;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.Tests.FromCode;

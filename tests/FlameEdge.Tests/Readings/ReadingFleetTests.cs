@@ -1,9 +1,9 @@
 using System.Text;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using MQTTnet;
 using static FlameEdge.AlarmChangeType;

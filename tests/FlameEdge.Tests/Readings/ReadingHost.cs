@@ -1,6 +1,6 @@
 using FlameEdge.Live.Settings;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.Tests.Readings;

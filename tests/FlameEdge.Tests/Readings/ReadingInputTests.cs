@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using static FlameEdge.Tests.Readings.ReadingHost;

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Tasklets;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.Tests.Roles;

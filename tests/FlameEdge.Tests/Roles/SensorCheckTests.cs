@@ -1,6 +1,6 @@
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using SensorCheck;
 
 namespace FlameEdge.Tests.Roles;

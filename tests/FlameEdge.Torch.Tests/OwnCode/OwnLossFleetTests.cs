@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.Torch.Tests.OwnCode;

@@ -2,8 +2,8 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
-using FlameEdge.Tests.Hosting;
 using FlameEdge.Testing;
+using FlameEdge.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using static FlameEdge.Torch.Tests.Predicting.Presses;
 
