@@ -69,7 +69,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     {
         var tree = job.Tree();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
-        CsvFormReader.NameEncoding(tree, encoding);
+        CsvFormReader.NameEncoding(tree, encoding, problems);
         return
             problems.IsEmpty
             && (tree["model"] as SpecMapping)?["lastLayer"] is SpecScalar { Text: LastLayers.Solved or LastLayers.Scaled } chosen
