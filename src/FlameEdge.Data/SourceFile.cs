@@ -97,8 +97,8 @@ internal static class SourceFile
             // A worker's report has room for 200 characters.
             throw Fault(
                 path,
-                $"the text is not UTF-8, nor in a named encoding; save it as \"CSV UTF-8\", or name the code page of all files: "
-                    + $"--encoding windows-1252, or the dataset's csv.encoding",
+                $"the text is not UTF-8, nor as named; save it as \"CSV UTF-8\", or name the code page of all files: "
+                    + $"--encoding windows-1252, in a dataset csv: {{ encoding: windows-1252 }}",
                 error
             );
         }

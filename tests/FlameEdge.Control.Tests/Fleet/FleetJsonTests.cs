@@ -121,6 +121,7 @@ public sealed class FleetJsonTests
                     Epoch = 4,
                     Revision = 5,
                     BytesToday = 6,
+                    HasOldRights = true,
                     SetAside = ["j.f"],
                     SetAsideCount = 1,
                     LastLoss = new(DateTimeOffset.UnixEpoch, "line"),
@@ -136,6 +137,7 @@ public sealed class FleetJsonTests
                             Phase = WorkPhase.Waiting,
                             Reason = "why",
                             Round = 7,
+                            Alone = ["gw2"],
                             Known =
                             [
                                 new("leak", 4)
@@ -153,12 +155,12 @@ public sealed class FleetJsonTests
                 """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5"""
                     + ""","work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7,"""
                     + """
-                        "known":[{"name":"leak","rows":4,"canHelp":true,"helpsFrom":5,"from":"gw2","bytes":536}]
+                        "alone":["gw2"],"known":[{"name":"leak","rows":4,"canHelp":true,"helpsFrom":5,"from":"gw2","bytes":536}]
                         """
                     + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}]"""
                     + ""","needsRestart":["limits.threads"],"removed":["monitors.fan"]}"""
                     + ""","bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}"""
-                    + ""","setAside":["j.f"],"setAsideCount":1}""",
+                    + ""","hasOldRights":true,"setAside":["j.f"],"setAsideCount":1}""",
                 """{"agent":"gw1","incarnation":3,"state":"ready"}"""
             },
             {

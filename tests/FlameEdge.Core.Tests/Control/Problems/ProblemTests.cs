@@ -314,8 +314,9 @@ public sealed class ProblemTests
             More = ProblemChoice.Rest(problems, listed),
         };
 
-        // The texts of the other kinds quote nothing but names, so they need no escapes.
-        Assert.Equal(ProblemKinds.Listed.Take(5), listed.Select(static problem => problem.Kind));
+        // Beside five texts that consist of escapes, the last kinds are only counted.
+        Assert.Equal(ProblemKinds.Listed.Take(6), listed.Select(static problem => problem.Kind));
+        Assert.Equal(ProblemKinds.Listed.Order(), list.More?.Keys.Order());
         Assert.InRange(FleetJson.Write(list, FleetJson.Default.ProblemList).Length, 12_000, 16_384 - 850 - 40);
     }
 
