@@ -18,7 +18,8 @@ internal static class RoundScores
                 Accuracy = score.Numbers is null ? score.Accuracy : null,
                 Loss = HeldScore.Finite(score.Loss),
                 EvaluationRows = score.Samples,
-                Matrix = MatrixOf(score.Matrix, score.Thresholds?.Values, description),
+                Matrix = MatrixOf(score.Matrix, score.Thresholds?.Values, description)
+                    ?.Within(score.Samples, (long)Math.Round(score.Accuracy * score.Samples)),
                 Numbers = score.Numbers,
             };
 
@@ -32,7 +33,7 @@ internal static class RoundScores
             Loss = total.Loss,
             EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
             NonFiniteRows = score.NonFiniteRows > 0 ? (int)Math.Min(score.NonFiniteRows, int.MaxValue) : null,
-            Matrix = MatrixOf(score.Matrix, score.Thresholds, description),
+            Matrix = MatrixOf(score.Matrix, score.Thresholds, description)?.Within(score.Rows, score.Right),
             Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
             Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
             Metrics = score.Named is null ? null : NamedSum.MeansOf(score.Named).Metrics,

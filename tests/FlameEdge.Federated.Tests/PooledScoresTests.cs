@@ -1,6 +1,9 @@
+using System.Text.Json;
+using FlameEdge.Federated;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Models;
+using FlameEdge.Rounds;
 using FlameEdge.Tests.Federated.Trees.Growing;
 using FlameEdge.Topology;
 
@@ -26,6 +29,20 @@ public sealed class PooledScoresTests
         Assert.Equal((first + second, first), (received.Rows, received.Right));
         Assert.Equal([firstShown, secondShown], received.Matrix!.Classes.Select(static one => one.Rows));
         Assert.NotNull(received.Thresholds);
+    }
+
+    [Fact]
+    public void The_round_has_the_pooled_rows_of_all_gateways_and_a_doubt_if_the_model_misses_them()
+    {
+        var rows = new Dataset("d", [1], 2, new float[36], (int[])[.. Enumerable.Repeat(0, 32), .. Enumerable.Repeat(1, 4)]);
+        using var model = Untrained(rows);
+        var score = HeldScore.Of("run", model.Evaluate(rows, RowFloor.Usual, Token));
+
+        var matrix = ROUND.With(score.Plus(score), null).Matrix!;
+        var stored = JsonSerializer.Deserialize<ConfusionMatrix>(JsonSerializer.Serialize(matrix.WithoutCounts()))!;
+
+        Assert.Equal((8, 0), stored.Pooled);
+        Assert.Contains("the model finds only 0 of the 8 scored rows of small classes", ModelDoubts.Of(72, stored, null));
     }
 
     [Fact]

@@ -20,8 +20,9 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     // [actual, predicted], row-major; empty if only the sums are known.
     private readonly long[] _counts;
 
-    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts)
+    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts, (long Rows, long Right) pooled = default)
     {
+        Pooled = pooled;
         Classes = classes;
         _counts = counts;
         Rows = classes.Sum(one => one.Rows);
@@ -39,6 +40,9 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
 
     /// <summary>Rows whose class was right.</summary>
     public long Right { get; }
+
+    /// <summary>The further scored rows, of classes that are too small on their gateway to be in the table.</summary>
+    internal (long Rows, long Right) Pooled { get; }
 
     /// <summary>
     /// The number of rows of the class <paramref name="actual"/> for which the model predicted <paramref name="predicted"/>.
@@ -96,10 +100,10 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
 
     /// <summary>A copy with the given class names. Classes beyond the list are named by their number.</summary>
     public ConfusionMatrix Named(IReadOnlyList<string>? names) =>
-        names is null ? this : new([.. Classes.Select((one, index) => one with { Name = NameOf(names, index) })], _counts);
+        names is null ? this : new([.. Classes.Select((one, index) => one with { Name = NameOf(names, index) })], _counts, Pooled);
 
     /// <summary>A copy with only the sums of each class.</summary>
-    public ConfusionMatrix WithoutCounts() => new(Classes, []);
+    public ConfusionMatrix WithoutCounts() => new(Classes, [], Pooled);
 
     /// <summary>Adds another matrix. The result has the class names of this matrix, and no <see cref="ClassScore.Lowered"/>.</summary>
     /// <exception cref="ArgumentException">The numbers of classes differ.</exception>
@@ -119,13 +123,17 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
                     new ClassScore(a.Name, a.Rows + b.Rows, a.Predicted + b.Predicted, a.Right + b.Right)
                 ),
             ],
-            HasCounts && other.HasCounts ? [.. _counts.Zip(other._counts, static (a, b) => a + b)] : []
+            HasCounts && other.HasCounts ? [.. _counts.Zip(other._counts, static (a, b) => a + b)] : [],
+            (Pooled.Rows + other.Pooled.Rows, Pooled.Right + other.Pooled.Right)
         );
     }
 
     /// <inheritdoc/>
     public bool Equals(ConfusionMatrix? other) =>
-        other is not null && Classes.SequenceEqual(other.Classes) && _counts.AsSpan().SequenceEqual(other._counts);
+        other is not null
+        && Pooled == other.Pooled
+        && Classes.SequenceEqual(other.Classes)
+        && _counts.AsSpan().SequenceEqual(other._counts);
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ConfusionMatrix);
@@ -137,8 +145,12 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <exception cref="ArgumentException">A score cannot be one of these rows.</exception>
     internal ConfusionMatrix WithLowered(IReadOnlyList<ThresholdScore?> scores) =>
         Classes.Zip(scores, Fits).All(static fits => fits)
-            ? new([.. Classes.Zip(scores, static (one, score) => one with { Lowered = score })], _counts)
+            ? new([.. Classes.Zip(scores, static (one, score) => one with { Lowered = score })], _counts, Pooled)
             : throw new ArgumentException("a threshold is no probability, or its counts do not fit the rows", nameof(scores));
+
+    /// <summary>A copy that is part of a score with these totals. Totals that cannot hold the table are ignored.</summary>
+    internal ConfusionMatrix Within(long rows, long right) =>
+        rows <= LargestCount && right >= Right && right - Right <= rows - Rows ? new(Classes, _counts, (rows - Rows, right - Right)) : this;
 
     private bool Fits(ClassScore one, ThresholdScore? score) =>
         score is null

@@ -28,6 +28,11 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
                         .EnumerateArray()
                         .Select(one => new ClassScore(NameOf(one), Count(one, "rows"), Count(one, "predicted"), Count(one, "right"))),
                 ]);
+            if (json.TryGetProperty("pooled", out var pooled))
+            {
+                matrix = matrix.Within(matrix.Rows + Count(pooled, "rows"), matrix.Right + Count(pooled, "right"));
+            }
+
             return matrix.WithLowered([.. classes.EnumerateArray().Select(LoweredOf)]);
         }
         catch (Exception error)
@@ -56,6 +61,14 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
             }
 
             writer.WriteEndArray();
+        }
+
+        if (value.Pooled is (> 0 and var rows, var right))
+        {
+            writer.WriteStartObject("pooled");
+            writer.WriteNumber("rows", rows);
+            writer.WriteNumber("right", right);
+            writer.WriteEndObject();
         }
 
         writer.WriteEndObject();

@@ -18,12 +18,20 @@ internal static class ClassTable
     public static void Write(TextWriter output, ConfusionMatrix matrix)
     {
         var isLong = matrix.Classes.Count > MaxLines;
+        var (rows, right) = (matrix.Rows + matrix.Pooled.Rows, matrix.Right + matrix.Pooled.Right);
         output.WriteLine(
-            $"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}"
+            $"accuracy {Figures.Score((double)right / rows, rows)}"
                 + $"{(isLong ? $"; the {MaxLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
         );
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
-        if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
+        if (matrix.Pooled.Rows > 0)
+        {
+            output.WriteLine(
+                $"Small classes: {matrix.Pooled.Right} of {matrix.Pooled.Rows} rows were right. "
+                    + "Their gateways scored too few rows to show them, so the table and its precision leave them out."
+            );
+        }
+        else if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
             var verb = untested.Count == 1 ? "was" : "were";
             output.WriteLine($"{ShortList.Of(untested, MaxColumns)} {verb} not tested: no test row has such a label.");

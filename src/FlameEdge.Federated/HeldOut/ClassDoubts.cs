@@ -32,6 +32,12 @@ internal static class ClassDoubts
     public static string? FoundByThreshold(ConfusionMatrix matrix) =>
         Listed("without a threshold, the model never finds", matrix.Classes.Where(static one => one is { Right: 0, Lowered: not null }));
 
+    /// <summary>Warns if the model misses most rows of the classes that no table shows; else null.</summary>
+    public static string? MissesPooled(ConfusionMatrix matrix) =>
+        matrix.Pooled is (>= MinRows and var rows, var right) && right * 2 < rows
+            ? $"the model finds only {right} of the {rows} scored rows of small classes"
+            : null;
+
     /// <summary>Names the classes with too few scored rows; null if there is none.</summary>
     /// <param name="data">The description of the training data; null if it is not known.</param>
     public static string? HardlyScored(ConfusionMatrix matrix, DescribedData? data)
@@ -40,7 +46,8 @@ internal static class ClassDoubts
         var labels = data?.Datasets.Values.SelectMany(static dataset => dataset.Classes.Keys).ToHashSet(StringComparer.Ordinal) ?? [];
         var named = data?.Description is { Labels: LabelKind.Names } description ? description.Classes.Count : 0;
         var classes = matrix.Classes.Where((one, index) => one.Rows + one.Predicted > 0 || index < named || labels.Contains(one.Name));
-        return Listed("too few rows were scored to judge", classes.Where(static one => one.Rows < MinRows));
+        var what = matrix.Pooled.Rows > 0 ? "gateways show too few scored rows to judge" : "too few rows were scored to judge";
+        return Listed(what, classes.Where(static one => one.Rows < MinRows));
     }
 
     /// <summary>Warns of a model that is hardly better than guessing; null for a better model, or if only one class was scored.</summary>

@@ -151,6 +151,7 @@ internal static class ModelDoubts
         {
             doubts.AddRange(
                 ClassDoubts.NeverFound(matrix),
+                ClassDoubts.MissesPooled(matrix),
                 ClassDoubts.FoundByThreshold(matrix),
                 ClassDoubts.Guessing(matrix, mayBeSamples)
             );

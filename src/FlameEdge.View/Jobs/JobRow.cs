@@ -26,6 +26,9 @@ internal sealed record JobRow
     /// <summary>Scores of each class. Only the job's own page gets them.</summary>
     public IReadOnlyList<ClassScore>? Classes { get; init; }
 
+    /// <summary>The right rows and all rows of the small classes, which <see cref="Classes"/> leaves out; null for none.</summary>
+    public IReadOnlyList<long>? Pooled { get; init; }
+
     /// <summary>The features that trees learned most from. Only the job's own page gets them.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 

@@ -22,6 +22,7 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
             row = row with
             {
                 Classes = job?.Status.Matrix?.Classes,
+                Pooled = job?.Status.Matrix?.Pooled is (> 0 and var rows, var right) ? [right, rows] : null,
                 Importance = job?.Status.Importance,
                 Versions = job?.Status.Versions?.Select(VersionRow.Of).ToList(),
             };

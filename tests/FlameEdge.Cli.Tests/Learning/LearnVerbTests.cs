@@ -127,6 +127,18 @@ public sealed class LearnVerbTests
     }
 
     [Fact]
+    public void The_rows_of_small_classes_count_in_the_accuracy_above_the_table()
+    {
+        using var output = new StringWriter();
+
+        ClassTable.Write(output, ConfusionMatrix.Of([64, 0, 0, 0], ["ok", "crack"]).Within(72, 64));
+
+        Assert.StartsWith("accuracy 0.8889 on 72 rows", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("Small classes: 0 of 8 rows were right.", output.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("not tested", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_class_without_test_rows_is_named_as_not_tested()
     {
         using var output = new StringWriter();

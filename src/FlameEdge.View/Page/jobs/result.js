@@ -32,12 +32,15 @@ export class Result {
     const classes = row.classes ?? [];
     const untested = classes.filter(one => one.rows === 0).map(one => one.name);
     const rows = classes.map(one => one.rows === 0
-      ? [one.name, "not tested", "", "0"]
+      ? [one.name, row.pooled ? "not shown" : "not tested", "", "0"]
       : [one.name, share(one.recall), share(one.precision), count(one.rows)]);
-    const warning = `${some(untested)} ${untested.length === 1 ? "was" : "were"} not tested: no test row has such a label.`;
+    const warning = row.pooled
+      ? `Small classes: ${count(row.pooled[0])} of ${count(row.pooled[1])} rows were right. `
+        + "Their gateways scored too few rows to show them, so the table and its precision leave them out."
+      : `${some(untested)} ${untested.length === 1 ? "was" : "were"} not tested: no test row has such a label.`;
     redraw(this.#content,
       rows.length === 0 ? null : table("Scores by class", ["Class", "Recall", "Precision", "Test rows"], rows),
-      untested.length === 0 ? null : element("p", { class: "untested" }, warning));
+      untested.length === 0 && !row.pooled ? null : element("p", { class: "untested" }, warning));
     this.#showImportance((row.importance ?? []).filter(one => one.share > 0));
   }
 
