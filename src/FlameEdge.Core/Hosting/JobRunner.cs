@@ -181,6 +181,7 @@ internal sealed class JobRunner(JobSetup setup)
                 )
                 {
                     Origin = _data.Origin,
+                    LocalLog = setup.LocalLog,
                 };
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }

@@ -49,6 +49,9 @@ internal sealed partial class DataAgreement(
     /// <summary>The model that this worker is to start from.</summary>
     public required RunOrigin Origin { get; init; }
 
+    /// <summary>Writes to the gateway's own log, which is not published; null outside an agent.</summary>
+    public Action<WorkerId, string>? LocalLog { get; init; }
+
     /// <summary>The data reports that have arrived from the workers below.</summary>
     public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
 
@@ -62,6 +65,8 @@ internal sealed partial class DataAgreement(
     // With privacy or secure aggregation, agents send nothing about their data.
     private bool IsSecret => HeldScores.IsSecret(Job);
 
+    private Action<WorkerId, string>? SecretLog => IsSecret ? LocalLog : null;
+
     /// <summary>Runs the agreement, if the job needs one.</summary>
     /// <exception cref="DatasetException">The worker's data cannot be read, or contradict those of the others.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -74,8 +79,8 @@ internal sealed partial class DataAgreement(
                 LogFormer(logger, worker.Id.Value);
             }
 
-            observer.Say(worker.Id, DataLine.Of(report, Description));
-            if (DataOpenness.MayBeOpen(plan))
+            (SecretLog ?? observer.Say)(worker.Id, DataLine.Of(report, Description));
+            if (SecretLog is null && DataOpenness.MayBeOpen(plan))
             {
                 observer.Happened(worker.Id, DataEvent.Of(worker.Id, report.Report, Description));
             }
@@ -385,7 +390,7 @@ internal sealed partial class DataAgreement(
     {
         foreach (var warning in warnings.Where(warning => _warned.TryAdd(warning, true)))
         {
-            LogData(logger, warning);
+            (SecretLog ?? ((_, line) => LogData(logger, line)))(worker.Id, warning);
         }
     }
 

@@ -46,6 +46,11 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
                 + "'model':{'kind':'mlp','hidden':[8,4]},'training':{'batchSize':16},'rounds':{}",
             Completed
         ),
+        ["privacy"] = (
+            "'path':'rows.csv','label':{'column':'x','bands':[15,100]},'standardize':'none','ignore':['y','code','leak','wear']",
+            "'model':{'kind':'softmax','input':[1],'classes':3},'privacy':{'kind':'client','clip':1,'noise':5,'epsilon':8,'delta':1e-5}",
+            Completed
+        ),
         ["a class for each row"] = ($"{Table},'label':'customer'", "", "too few of each class"),
         ["only the marked rows"] = (
             $"{Table},'label':'state','rows':{{'where':{{'leak':'1'}}}}",
@@ -81,6 +86,16 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
 
         Assert.Contains(messages, static text => text.Contains("b on edge-1: 3 rows withheld", StringComparison.Ordinal));
         Assert.Matches(@"small classes \(3 of \S+a\S+, 3 of \S+b\S+\)", messages.First(static text => text.Contains(Completed)));
+    }
+
+    [Fact]
+    public async Task A_job_with_privacy_publishes_nothing_about_its_rows()
+    {
+        var messages = await MessagesAsync("privacy", "edge-1", new(3, 1), "0%");
+
+        Assert.All(["\"event\":\"data\"", " rows; ", "withheld"], told =>
+            Assert.DoesNotContain(messages, text => text.Contains(told, StringComparison.Ordinal))
+        );
     }
 
     // It also shows that the search above finds the marks.
