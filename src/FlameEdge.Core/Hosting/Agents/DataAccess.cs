@@ -57,7 +57,7 @@ internal sealed class DataAccess(
         }
 
         var id = OwnOf(asked);
-        return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? own.As(asked, asked.Standardize)
+        return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? AsDeclared(own, asked)
             : IsCollected(id, asked) ? asked with { Id = id }
             : throw new DatasetException(
                 $"dataset '{id}' is not on this gateway; declare it under datasets or telemetry in the agent's configuration"
@@ -105,6 +105,12 @@ internal sealed class DataAccess(
 
         return _root.Length > 1 ? text.Replace(_root, string.Empty, StringComparison.Ordinal) : text;
     }
+
+    // A job of measured values would learn the numbers that the bands hide.
+    private static DatasetSpec AsDeclared(DatasetSpec own, DatasetSpec asked) =>
+        own.Source is { Bands.Count: > 0 } && asked.Predicts is PredictionKind.Number or PredictionKind.Classes
+            ? throw new TopologyException($"the gateway declares the label of '{own.Id}' with bands, so a job can learn only their classes")
+            : own.As(asked, asked.Standardize);
 
     private bool IsCollected(DatasetId own, DatasetSpec dataset) =>
         facts().Collected.Contains(own)

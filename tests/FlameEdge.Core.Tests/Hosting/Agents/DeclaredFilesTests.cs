@@ -79,6 +79,17 @@ public sealed class DeclaredFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_job_that_names_a_dataset_with_bands_learns_no_numbers()
+    {
+        var own = Read(Banded);
+        var access = Access(AgentBench.FactsOf() with { Datasets = new Dictionary<DatasetId, DatasetSpec> { [own.Id] = own } });
+        var asked = new DatasetSpec { Id = own.Id };
+
+        Assert.Equal(2, Survey(access, asked).Classes.Count);
+        Assert.Throws<TopologyException>(() => access.Resolve(asked.For(PredictionKind.Number)));
+    }
+
+    [Fact]
     public void A_file_with_two_declarations_may_be_read_as_either_and_not_as_a_mix()
     {
         var access = Access(Listed, """ "label": "region", "features": ["price"] """);
