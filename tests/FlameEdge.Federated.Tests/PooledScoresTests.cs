@@ -37,8 +37,16 @@ public sealed class PooledScoresTests
         var rows = new Dataset("d", [1], 2, new float[36], (int[])[.. Enumerable.Repeat(0, 32), .. Enumerable.Repeat(1, 4)]);
         using var model = Untrained(rows);
         var score = HeldScore.Of("run", model.Evaluate(rows, RowFloor.Usual, Token));
+        var round = new RoundResult
+        {
+            Round = 1,
+            Outcome = RoundOutcome.Completed,
+            Base = "b",
+            Model = "m",
+            Verdicts = [],
+        };
 
-        var matrix = ROUND.With(score.Plus(score), null).Matrix!;
+        var matrix = round.With(score.Plus(score), null).Matrix!;
         var stored = JsonSerializer.Deserialize<ConfusionMatrix>(JsonSerializer.Serialize(matrix.WithoutCounts()))!;
 
         Assert.Equal((8, 0), stored.Pooled);

@@ -47,7 +47,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
             Completed
         ),
         ["privacy"] = (
-            "'path':'rows.csv','label':{'column':'x','bands':[15,100]},'standardize':'none','ignore':['y','code','leak','wear']",
+            "'path':'rows.csv','label':{'column':'x','bands':[15,100]},'standardize':'none','ignore':['spare','code','leak','wear']",
             "'model':{'kind':'softmax','input':[1],'classes':3},'privacy':{'kind':'client','clip':1,'noise':5,'epsilon':8,'delta':1e-5}",
             Completed
         ),
