@@ -67,8 +67,10 @@ public sealed class IsolationTests
         await using var fleet = new SimulatedFleet();
         await fleet.StartAsync(devices: 2);
         var idle = await fleet.AddAsync("idle", settings: s_idle);
+        fleet.Pass(TimeSpan.FromSeconds(20));
         fleet.Submit(SimulatedJobs.Flat(rounds: 50));
         fleet.PassUntil(() => fleet.Status?.Round > 0);
+        Assert.True(Aggregates(idle));
 
         await fleet.Devices[0].SwitchOffAsync();
         await fleet.Devices[1].SwitchOffAsync();
