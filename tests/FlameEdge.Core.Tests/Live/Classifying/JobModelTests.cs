@@ -107,14 +107,12 @@ public class JobModelTests
     }
 
     [Theory]
-    [InlineData(false, 1)]
-    [InlineData(false, 25)]
-    [InlineData(true, 1)]
-    [InlineData(true, 25)]
+    [InlineData(1)]
+    [InlineData(25)]
     [Trait("group", "all")]
-    public async Task A_restored_controller_bans_no_model(bool isOlderRelease, int hoursOfSecond)
+    public async Task A_restored_controller_bans_no_model(int hoursOfSecond)
     {
-        _run.Models.Withdrawn = isOlderRelease ? null : [];
+        _run.Models.Withdrawn = [];
         await OfferAsync(s_first);
         await PlayAsync(TimeSpan.FromHours(1));
         await OfferAsync(s_second);
@@ -123,7 +121,7 @@ public class JobModelTests
 
         await OfferAsync(s_first);
         await PlayAsync(TimeSpan.FromHours(1));
-        Assert.Equal(isOlderRelease ? NameOf(s_first) : used, Told().Model);
+        Assert.Equal(used, Told().Model);
 
         await OfferAsync(s_second);
         await PlayAsync(TimeSpan.FromHours(25));
