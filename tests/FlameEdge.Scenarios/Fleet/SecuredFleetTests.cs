@@ -58,7 +58,7 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
         story.RequireOrder(
             ("the job is submitted", "flameedge/job/plant/operator/desired", "\"job\""),
             ("the fresh agent gets its task", $"flameedge/fleet/{SecuredFleet.Fresh}/task", "trainer_"),
-            ("it meets the others", $"/{SecuredFleet.Fresh}/trainer_4", "\"samples\":60"),
+            ("it meets the others, without 3 rows of small classes", $"/{SecuredFleet.Fresh}/trainer_4", "\"samples\":57"),
             ("it has done its part", $"flameedge/fleet/{SecuredFleet.Fresh}/state", "\"done\"")
         );
     }
