@@ -85,7 +85,7 @@ public sealed class DeclaredFilesTests : IDisposable
         var access = Access(AgentBench.FactsOf() with { Datasets = new Dictionary<DatasetId, DatasetSpec> { [own.Id] = own } });
         var asked = new DatasetSpec { Id = own.Id };
 
-        Assert.Equal(2, Survey(access, asked).Classes.Count);
+        Assert.Equal([1030], Survey(access, asked).Bands!);
         Assert.Throws<TopologyException>(() => access.Resolve(asked.For(PredictionKind.Number)));
     }
 
