@@ -265,6 +265,8 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel,
 
     private async Task HandAsync(Presence presence, SharedCopy copy, CancellationToken cancellationToken)
     {
+        // A receiver must see its peer arrive before that peer's first message.
+        _hub.WaitForJoin();
         using var present = CancellationTokenSource.CreateLinkedTokenSource(presence.Present, cancellationToken);
         try
         {

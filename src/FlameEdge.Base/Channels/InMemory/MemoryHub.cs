@@ -41,6 +41,13 @@ internal sealed class MemoryHub
         }
     }
 
+    /// <summary>Waits for a running <see cref="Join"/>, in which one of two workers may not yet have met the other.</summary>
+    internal void WaitForJoin()
+    {
+        _gate.Enter();
+        _gate.Exit();
+    }
+
     /// <summary>Announces the present peers to a member whose placement has changed.</summary>
     internal void Introduce(MemoryChannel member)
     {
