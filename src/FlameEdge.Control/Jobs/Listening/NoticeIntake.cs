@@ -208,6 +208,9 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         agent.Lag.ShowsOlderState = state.Incarnation < agent.State?.Incarnation && agent.Birth?.Incarnation != state.Incarnation;
         if (!agent.Lag.ShowsOlderState)
         {
+            // The state of an agent that starts again can overtake its life sign. The time for which it was stopped is no loss.
+            var isBack = agent.State is { State: AgentCondition.Disconnected, Reason: null } && state.State != AgentCondition.Disconnected;
+            agent.LostSince = isBack && agent.LostSince < now.Own ? now.Own : agent.LostSince;
             agent.TakeState(state);
         }
 

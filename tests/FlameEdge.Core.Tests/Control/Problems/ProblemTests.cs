@@ -33,6 +33,22 @@ public sealed class ProblemTests
     }
 
     [Fact]
+    public async Task A_stopped_agent_whose_state_returns_before_its_life_sign_is_not_lost()
+    {
+        await using var bench = await StartAsync();
+        await bench.ShutDownAsync("gw-1");
+        await bench.PassAsync(400);
+
+        await bench.PostAsync("gw-1", BulletinKind.State, """{"agent":"gw-1","incarnation":1,"state":"ready"}""");
+        await bench.PassAsync(5);
+        await bench.UpAsync("gw-1");
+        await bench.PassAsync(60);
+
+        Assert.Equal(0, Assert.Single(bench.Lists).Count);
+        Assert.Empty(await bench.ToldAsync());
+    }
+
+    [Fact]
     public async Task Old_rights_are_listed_once_all_agents_are_upgraded_and_until_no_gateway_has_them()
     {
         await using var bench = await StartAsync();
