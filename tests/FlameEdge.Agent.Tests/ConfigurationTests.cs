@@ -329,7 +329,8 @@ public sealed class ConfigurationTests : IDisposable
         File.WriteAllText(_folder["policy.json"], """{ "program": ["trainer"] }""");
 
         Assert.Contains(
-            "unknown key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history, leastRows (did you mean 'programs'?)",
+            "unknown key 'program'; known are programs, jobs, controllers, operators, requireSigned, "
+                + "most, configKeys, history, leastRows (did you mean 'programs'?)",
             Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"])).Message,
             StringComparison.Ordinal
         );

@@ -246,7 +246,8 @@ internal static class TopologyAclVerb
         )
         {
             throw new TopologyException(
-                $"these rights would lock out older agents: upgrade {Control.Jobs.Placement.Names(old)} first, or retire them with `flame-edge fleet forget`"
+                $"these rights would lock out older agents: upgrade {Control.Jobs.Placement.Names(old)} first, "
+                    + "or retire them with `flame-edge fleet forget`"
             );
         }
 

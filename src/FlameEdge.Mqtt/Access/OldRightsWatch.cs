@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Access;
 /// <param name="longestPause">Each test costs a connection, which counts on a metered line.</param>
 internal sealed class OldRightsWatch(MqttSession session, string role, TimeSpan longestPause)
 {
-    private const string Nobody = "no_member";
+    private const string UnusedName = "no_member";
     private const string Place = "_rights/spec/default";
 
     // So many tests without a result are not caused by a restart of the broker.
@@ -41,8 +41,8 @@ internal sealed class OldRightsWatch(MqttSession session, string role, TimeSpan 
     /// <remarks>A broker that also accepts a message in another's name checks no rights. <c>doctor</c> has a line for that.</remarks>
     public async Task<bool?> AreOldAsync(CancellationToken cancellationToken)
     {
-        var readsOthers = !await IsRefusedAsync(session.Agent.Value, Nobody, cancellationToken);
-        return readsOthers == true ? await IsRefusedAsync(Nobody, session.Agent.Value, cancellationToken) : readsOthers;
+        var readsOthers = !await IsRefusedAsync(session.Agent.Value, UnusedName, cancellationToken);
+        return readsOthers == true ? await IsRefusedAsync(UnusedName, session.Agent.Value, cancellationToken) : readsOthers;
     }
 
     private Task<bool?> IsRefusedAsync(string from, string to, CancellationToken cancellationToken)

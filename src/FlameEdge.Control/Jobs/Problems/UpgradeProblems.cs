@@ -60,6 +60,7 @@ internal static class UpgradeProblems
             Kind = ProblemKinds.Upgrade,
             Agent = name,
             Text =
-                $"upgrade {Protocol.OlderOf(name, protocol, "the controller")}: {name} has protocol {protocol}, and the controller has {Protocol.Number}. {effect}",
+                $"upgrade {Protocol.OlderOf(name, protocol, "the controller")}: "
+                + $"{name} has protocol {protocol}, and the controller has {Protocol.Number}. {effect}",
         };
 }
