@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Replaying;
 internal static class KnownFaults
 {
     /// <summary>
-    /// Returns the faults within the recording; null without these options. Adds a note to the setup about the other faults.
+    /// Returns the faults within the recording; null if none are named or marked. Adds a note to the setup about the other faults.
     /// </summary>
     /// <exception cref="Diagnostics.DatasetException">The file of faults is missing or broken.</exception>
     public static IReadOnlyList<KnownFault>? Of(ReplayRequest request, ReplaySetup setup)
@@ -17,7 +17,8 @@ internal static class KnownFaults
         var listed = request.Faults is { } path
             ? FaultFile.Read(path, setup.Plan.Devices, request.Recording.Zone, notes, request.Recording.Csv.Encoding)
             : null;
-        var labelled = request.Recording.Label is null ? null : LabelledFaults.Of(rows, setup.Plan.Dataset.Classes.FirstOrDefault(), notes);
+        var hasLabels = request.Recording.Label is not null || (listed is null && rows.Files.All(static file => file.Label is not null));
+        var labelled = hasLabels ? LabelledFaults.Of(rows, setup.Plan.Dataset.Classes.FirstOrDefault(), notes) : null;
         if (listed is null && labelled is null)
         {
             return null;

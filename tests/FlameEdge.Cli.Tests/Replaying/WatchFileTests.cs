@@ -48,6 +48,25 @@ public sealed class WatchFileTests : Tool
         Assert.Equal("PNG"u8, File.ReadAllBytes(Path.Combine(Folder, "alarms.png")).AsSpan(1, 3));
     }
 
+    [Theory]
+    [InlineData("label", "ok", "hot", true)]
+    [InlineData("is_anomaly", "0", "1", true)]
+    [InlineData("label", "north", "south", false)]
+    [InlineData("fault", "0", "1", false)]
+    public async Task A_column_of_labels_is_scored_and_not_watched(string column, string usual, string hot, bool isLabel)
+    {
+        var text = File.ReadAllText(Recording())
+            .Replace("state", column, StringComparison.Ordinal)
+            .Replace(",ok", $",{usual}", StringComparison.Ordinal)
+            .Replace(",hot", $",{hot}", StringComparison.Ordinal);
+
+        var (code, output, error) = await WatchAsync("--file", Write("press.csv", text));
+
+        Assert.Equal(ExitCode.Ok, code);
+        Assert.Equal(isLabel, error.Contains($"column '{column}' marks known faults", StringComparison.Ordinal));
+        Assert.Equal(isLabel, output.Contains("Known faults: 1 of 1 found, 30 s after", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_fault_of_eight_hours_is_one_incident_although_the_machine_idles_twelve_times()
     {

@@ -74,8 +74,8 @@ internal static class LabelledFaults
         return faults;
     }
 
-    // "No failure" and "fault-free" are sound, but "no flow" and "not ok" are faults.
-    private static bool IsSound(string label) =>
+    /// <summary>True for a label that means healthy: "no failure" and "fault-free" do, but "no flow" and "not ok" are faults.</summary>
+    public static bool IsSound(string label) =>
         s_soundWords.Contains(label)
         || (Words.Of(label) is [_, _] words && words.Exists(s_negations.Contains) && words.Exists(s_faultWords.Contains));
 }

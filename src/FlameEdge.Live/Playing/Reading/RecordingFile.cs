@@ -47,7 +47,7 @@ internal sealed class RecordingFile
         var all = new CsvColumns(first.Names, first.Names, [], FindNumbers: false);
         (var sample, _form) = CsvTable.Sample(DataFolder.Everywhere, path, all, options.Csv, step);
         Notes = [.. sample.Notes.Select(static note => note.Whole)];
-        Label = Required(sample, options.Label);
+        Label = Required(sample, options.Label) ?? (IsMade ? null : LabelColumn.Find(sample, options, Notes));
         Times = new(sample, options.Time, options.TimeFormat);
         Device = Required(sample, options.Device) ?? (IsMade ? null : FindDevice(sample));
         Qualities = QualityColumn.AllIn(sample, Free(sample).Except(options.Fields.Concat(options.States ?? []), StringComparer.Ordinal));
