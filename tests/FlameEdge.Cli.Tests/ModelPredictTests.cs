@@ -203,14 +203,15 @@ public class ModelPredictTests : Tool
         var known = Write("press-1.csv", "temperature,pressure\n30,1\n40,2\n50,3\n");
         var rows = Write("new.csv", "temperature,pressure\n44,2\n");
 
-        // Mean 40, deviation √(200/3): 44 is above; alone it is its own mean, and the model is in doubt.
+        // Mean 40, deviation √(200/3): 44 is above. Alone it would be its own mean.
         Assert.EndsWith(
             "44,2,worn,0.7271\n",
             (await RunAsync("model", "predict", local, rows, "--like", known)).Output,
             StringComparison.Ordinal
         );
-        Assert.EndsWith("44,2,healthy,0.5000\n", (await RunAsync("model", "predict", local, rows)).Output, StringComparison.Ordinal);
-        Assert.Contains("needs 'mean' and 'deviation'", (await RunAsync("model", "predict", local, rows)).Error, StringComparison.Ordinal);
+        (await Outcome.OfAsync("model", "predict", local, rows)).IsRefusal(ExitCode.BadData, "new.csv", "fewer than 5 rows", "--like");
+        var five = Write("five.csv", "temperature,pressure\n30,1\n40,2\n50,3\n30,1\n40,2\n");
+        Assert.Contains("may be wrong", (await RunAsync("model", "predict", local, five)).Error, StringComparison.Ordinal);
         (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows, "--like", known)).IsRefusal(ExitCode.BadData, "--like");
     }
 

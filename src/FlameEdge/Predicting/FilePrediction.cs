@@ -25,6 +25,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     // With fewer rows, the mean is typically wrong by more than a fifth of the deviation.
     private const int LeastForFigures = 25;
 
+    // Fewer rows only show how they differ from each other. A single row becomes all zeros, whatever it holds.
+    private const int FewestForFigures = 5;
+
     private readonly ClassCounter _score = new(Math.Max(1, predictor.Classes.Count));
     private readonly NumberCounter? _errors = file.Measured is { } measured ? new(measured) : null;
     private readonly MarkedFiles _marked = new();
@@ -107,11 +110,19 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     public string? FewRows { get; private set; }
 
     /// <summary>Computes the mean and deviation from a file, if the model learned with local standardization.</summary>
-    /// <exception cref="DatasetException">The file is missing or broken, or a file is named although the model needs none.</exception>
+    /// <exception cref="DatasetException">The file is missing, broken or too short, or a file is named although the model needs none.</exception>
     public void Standardize(string? like, CsvSpec? given)
     {
         if (predictor.Description.Standardize == "local")
         {
+            if (like is null && file.Count is > 0 and < FewestForFigures)
+            {
+                throw new DatasetException(
+                    $"{file.Name}: the model needs 'mean' and 'deviation' of this machine, which fewer than {FewestForFigures} rows "
+                        + "cannot give. Name a longer file of the same machine with --like"
+                );
+            }
+
             var known = like is null ? file : MeasuredSamples.Read(like, predictor.Description, given);
             predictor.StandardizeBy(Batches(known).Select(batch => known.Rows(batch.First, batch.Count)));
             FewRows =
