@@ -261,6 +261,9 @@ public sealed record SourceSpec
     /// <summary>True to hold out rows and shrink pictures as version 47035ed8 did.</summary>
     internal bool HasFormerSamples { get; init; }
 
+    /// <summary>True if an autoencoder of pixels or sound takes all files as usual, as in release 0.5.0.</summary>
+    internal bool HasFormerUsual { get; init; }
+
     /// <summary>True to take each top folder for a class, as version 47035ed8 did.</summary>
     internal bool HasFormerFolders { get; init; }
 

@@ -78,6 +78,11 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             + "and borrows the classes that it lacks",
     };
 
+    private readonly Option<bool> _allFolders = new("--all-folders")
+    {
+        Description = "with --predict input: learn all subfolders as usual, also those beside a folder such as good",
+    };
+
     /// <inheritdoc/>
     public void AddTo(Command verb, JobArguments job)
     {
@@ -88,7 +93,22 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         _predict.AcceptOnlyFromAmong("class", "number", "input");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _canoe, _ignore, _window, _ahead, _model, _mean, _deviation, _predict, _timeFormat })
+        foreach (
+            var option in new Option[]
+            {
+                _label,
+                _canoe,
+                _ignore,
+                _window,
+                _ahead,
+                _model,
+                _mean,
+                _deviation,
+                _predict,
+                _allFolders,
+                _timeFormat,
+            }
+        )
         {
             verb.Add(option);
         }
@@ -116,6 +136,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict))
         {
             IsCanoe = parsed.GetValue(_canoe),
+            LearnsAllFolders = parsed.GetValue(_allFolders),
             Ahead = AheadOf(parsed),
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
@@ -127,7 +148,21 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             throw new TopologyException("--mean and --deviation belong to --model; give both, with one value for each channel or column");
         }
 
-        var made = Make(format, request, settings, folder, parsed.InvocationConfiguration.Error, cancellationToken);
+        return WithFormerJobs(format, request, settings, folder, parsed.InvocationConfiguration.Error, cancellationToken);
+    }
+
+    private MadeJob WithFormerJobs(
+        string? format,
+        CsvRequest request,
+        GivenSettings settings,
+        string? folder,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
+    {
+        var made = Make(format, request, settings, folder, error, cancellationToken);
+        made.OfAllFolders = () =>
+            WithFormerJobs(format, request with { LearnsAllFolders = true }, settings, folder, TextWriter.Null, cancellationToken);
         made.BeforeSolving = () =>
             Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
         made.BeforeChange = () =>
@@ -217,6 +252,11 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             throw new TopologyException(
                 "--mean and --deviation belong to --model. For a job file, write them under 'standardize' in that file"
             );
+        }
+
+        if (parsed.GetValue(_allFolders))
+        {
+            throw new TopologyException("--all-folders needs folders and --predict input. A job file names its folders under 'path'");
         }
 
         if (parsed.GetValue(_timeFormat) is not null)

@@ -25,6 +25,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>The user's own network; null for a built-in model.</summary>
     public GivenModel? Model { get; init; }
 
+    /// <summary>True if an autoencoder learns all subfolders as usual, also those beside a folder such as <c>good</c>.</summary>
+    public bool LearnsAllFolders { get; init; }
+
     /// <summary>True to make the job as release 0.4.0 did: without the tool's network, and without <c>lastLayer</c>.</summary>
     public bool IsBeforeSolving { get; init; }
 

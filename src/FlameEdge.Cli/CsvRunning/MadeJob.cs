@@ -48,6 +48,12 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Makes the job of releases that had no key <c>learn</c>.</summary>
     public Func<MadeJob>? BeforeChange { get; set; }
 
+    /// <summary>Makes the job that learns all subfolders as usual, as release 0.5.0 did.</summary>
+    public Func<MadeJob>? OfAllFolders { get; set; }
+
+    /// <summary>The texts of this job that name folders of good parts, and that the job of <see cref="OfAllFolders"/> lacks.</summary>
+    public IReadOnlyList<string> GoodFolders { get; init; } = [];
+
     /// <summary>Makes the job of a forecast with these inputs.</summary>
     public Func<ChosenInputs, MadeJob>? WithInputs { get; set; }
 
@@ -67,6 +73,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     public IMadeJob ForResume() =>
         SavedJob.Read(Folder) switch
         {
+            { } saved when OfAllFolders is { } make && GoodFolders.Any(good => Has(_text, good) && !Has(saved, good)) => make().ForResume(),
             { } saved when BeforeChange is { } make && Has(_text, Change) && !Has(saved, Change) => make().ForResume(),
             { } saved when WithInputs is { } make && Has(_text, Change) && ChosenInputs.Of(saved) != ChosenInputs.Of(_text) => make(
                     ChosenInputs.Of(saved)

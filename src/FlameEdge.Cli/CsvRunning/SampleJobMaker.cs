@@ -77,7 +77,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
     // Releases up to 3bb77835 made the job 'whole', which learns the pixels of all folders.
     private MadeJob OfGoodParts(CsvJob job, SiteFolders sites, MadeJob whole, KindCatalog kinds, List<string> decisions)
     {
-        List<PartFolders> parts = [.. sites.Folders.Select(static site => new PartFolders(site))];
+        List<PartFolders> parts = [.. sites.Folders.Select(site => new PartFolders(site, request.LearnsAllFolders))];
         decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
         job = job with { Paths = [.. parts.Select(static site => site.Learned)] };
         if (format == SampleFormats.Pictures)
@@ -86,12 +86,13 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             job = OnNetwork(job, pictures, kinds, decisions) ?? PictureModel.ChooseAutoencoder(job, settings, decisions);
         }
 
-        var divided = DeviceFiles.Of(job.Paths).Devices.Where((_, site) => parts[site].IsDivided);
+        var devices = DeviceFiles.Of(job.Paths).Devices.Select(device => parts.Count == 1 ? $"[{device}]" : device).ToList();
         return new(settings.TreeOf(job), kinds, whole.Folder, decisions)
         {
             NewData = whole.NewData,
             Trial = new PartTrial(parts).Show,
-            Marks = [$"features: {SourceSpec.Texture}", .. divided.Select(device => parts.Count == 1 ? $"[{device}]" : device)],
+            Marks = [$"features: {SourceSpec.Texture}", .. devices.Where((_, site) => parts[site].IsDivided)],
+            GoodFolders = [.. devices.Where((_, site) => parts[site].HasDefects)],
             Former = whole,
         };
     }

@@ -1,6 +1,5 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
-using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -71,7 +70,7 @@ internal sealed class JobData(JobSetup setup)
 
         if (stored is null && setup.NeedsTwoClasses)
         {
-            RequireTwoClasses(merged.Description);
+            DataRefusals.RequireTwoClasses(merged.Description, Reports);
         }
 
         var unreadable = survey
@@ -84,6 +83,7 @@ internal sealed class JobData(JobSetup setup)
         IsDescribed = true;
         if (stored is null)
         {
+            DataRefusals.Check(setup.Plan.Job, Description, [.. Reports.Where(report => !merged.Refused.ContainsKey(report.From))]);
             await store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
         }
 
@@ -97,19 +97,6 @@ internal sealed class JobData(JobSetup setup)
             : await setup.LoadAsync(dataset, cancellationToken); // Not null: IsDescribed is set only if there are datasets.
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
-
-    private void RequireTwoClasses(DataDescription description)
-    {
-        var data = new DescribedData(
-            description,
-            Reports.ToDictionary(static source => source.From, static source => DescribedDataset.Of(source.Report), StringComparer.Ordinal)
-        );
-        if (DataDoubts.OneClass(data) is { } fault)
-        {
-            var remedy = DataDoubts.Lost(data) ?? "add data of another class, or learn what is usual without labels: add --predict input";
-            throw new DatasetException($"{fault}; {remedy}");
-        }
-    }
 
     private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
     {
@@ -142,6 +129,7 @@ internal sealed class JobData(JobSetup setup)
         foreach (
             var line in lines
                 .Concat(merged.Warnings)
+                .Concat(Description?.Choices ?? [])
                 .Concat(Description?.Doubts ?? [])
                 .Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}"))
         )

@@ -199,6 +199,7 @@ internal sealed class CsvRows : RowTable
         DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings.Distinct(), .. _numbers?.Warnings ?? []];
         return Described(rows) with
         {
+            MixedBy = _times.Select(static line => line.MixedBy).FirstOrDefault(static column => column is not null),
             Warnings = [.. warnings.Select(warning => warning.Whole)],
             WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)],
         };

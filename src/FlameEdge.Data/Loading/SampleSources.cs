@@ -18,8 +18,8 @@ internal static class SampleSources
     /// <exception cref="DatasetException">The source is missing, broken or does not match its settings.</exception>
     public static SampleTable Open(SourceSpec source, SharedCache cache, SampleUse? given = null)
     {
-        // Saved jobs on pixels and sound keep their results, so they read all files.
-        var unlabelled = source.IsTexture ? SampleUse.Usual : SampleUse.Unlabelled;
+        var readsAll = source.Format == SampleFormats.Arrays || (source.HasFormerUsual && !source.IsTexture);
+        var unlabelled = readsAll ? SampleUse.Unlabelled : SampleUse.Usual;
         var use = given ?? (source.Predicts == PredictionKind.Input ? unlabelled : SampleUse.Labelled);
         Check(source);
         var (key, read) = source.Format == SampleFormats.Arrays ? OfArrays(source, use) : OfFolder(source, cache, use);
@@ -42,6 +42,7 @@ internal static class SampleSources
             ModelSample = description.Shape,
             Size = [],
             HasFormerSamples = isFormer,
+            HasFormerUsual = description.SampleRules <= SampleRules.WholeFiles,
             HasFormerFolders = isFormer && description.Classes.Any(FolderLevels.IsFormerClass),
         };
     }

@@ -75,7 +75,7 @@ internal sealed class ClassFolder
 
         if (use != SampleUse.Labelled)
         {
-            return use == SampleUse.Predicted ? _files : UsualFiles(use, left);
+            return use == SampleUse.Usual ? UsualFiles(left) : _files;
         }
 
         var classes = _files.FindAll(static file => file.Class is not null);
@@ -118,7 +118,7 @@ internal sealed class ClassFolder
     }
 
     // A class that only the test folder has is a defect, and the files beside that folder are often the masks of defects.
-    private List<ClassFile> UsualFiles(SampleUse use, LeftFiles left)
+    private List<ClassFile> UsualFiles(LeftFiles left)
     {
         var learned = _files
             .Where(static file => file is { IsForScoring: false, IsBeside: false })
@@ -130,9 +130,8 @@ internal sealed class ClassFolder
             return _files;
         }
 
-        var fate = use == SampleUse.Usual ? "are left out" : "count as usual too; if they show defects, name only that folder under 'path'";
-        left.Note($"{left.Top:shown}: {_files.Count - usual.Count} files are in no class of the folder for training, and {fate:shown}.");
-        return use == SampleUse.Usual ? usual : _files;
+        left.Note($"{left.Top:shown}: {_files.Count - usual.Count} files are in no class of the folder for training, and are left out.");
+        return usual;
     }
 
     private string? RemedyOf(ClassFile file) =>

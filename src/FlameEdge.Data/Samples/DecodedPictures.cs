@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Samples;
 
@@ -9,6 +10,9 @@ internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, l
 {
     // The arrays' headers, and the file's entry with its path.
     private const int BytesBesideValues = 256;
+
+    /// <summary>What the folder shows about the worth of a model.</summary>
+    public required DataConcerns Concerns { get; init; }
 
     /// <summary>Decodes all pictures. A damaged one is left out with a warning.</summary>
     /// <param name="bytesEach">The memory of what <paramref name="keep"/> makes of a picture's bytes.</param>
@@ -55,10 +59,10 @@ internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, l
             throw left.NothingLeft();
         }
 
-        DataText[] dark =
-            use != SampleUse.Predicted && form.Bits is null && PictureDepth.Of(within, [folder]) is { } bits
-                ? [$"{left.Top:shown}: its pictures use only {bits} of their 16 bits; write bits: {bits} in the dataset."]
-                : [];
-        return new(files, kept, bytes, [.. left.Warnings, .. dark]);
+        var bits = use != SampleUse.Predicted && form.Bits is null ? PictureDepth.Of(within, [folder]) : null;
+        DataText[] dark = bits is { } used
+            ? [$"{left.Top:shown}: its pictures use only {used} of their 16 bits; write bits: {used} in the dataset."]
+            : [];
+        return new(files, kept, bytes, [.. left.Warnings, .. dark]) { Concerns = folder.ConcernsOf(files) with { UsedBits = bits } };
     }
 }

@@ -130,6 +130,6 @@ internal sealed class Pictures(List<ClassFile> files, Func<int, byte[]> pixelsOf
             Labels = ClassFolder.LabelsOf(read.Files, use),
             Bytes = read.Bytes,
             Warnings = read.Warnings,
-            Concerns = folder.ConcernsOf(read.Files),
+            Concerns = read.Concerns,
         };
 }

@@ -34,7 +34,7 @@ internal sealed class Textures(List<ClassFile> files, List<(float[] Features, fl
             Labels = ClassFolder.LabelsOf(read.Files, use),
             Bytes = read.Bytes,
             Warnings = read.Warnings,
-            Concerns = folder.ConcernsOf(read.Files),
+            Concerns = read.Concerns,
         };
     }
 

@@ -46,7 +46,12 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
     /// <exception cref="DatasetException">It cannot be read, or its own figures cannot be found here.</exception>
     public async Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
         await datasets.LoadAsync(
-            dataset,
+            description is { KeepsScale: true, Standardize: "local" } && dataset.Standardize.Kind == "none"
+                ? dataset with
+                {
+                    Standardize = new() { Kind = "local" },
+                }
+                : dataset,
             description is null ? null : await WithFiguresOfAsync(dataset, description, cancellationToken),
             cancellationToken
         );

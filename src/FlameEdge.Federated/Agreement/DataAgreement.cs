@@ -189,9 +189,9 @@ internal sealed partial class DataAgreement(
     )
     {
         var description = await Origin.DescribeAsync(present, reports, own => CompleteAsync(own, cancellationToken));
-        foreach (var doubt in description.Doubts ?? [])
+        foreach (var line in (description.Choices ?? []).Concat(description.Doubts ?? []))
         {
-            observer.Say(worker.Id, doubt);
+            observer.Say(worker.Id, line);
         }
 
         return description;
@@ -280,7 +280,12 @@ internal sealed partial class DataAgreement(
             .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
         var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(DataRules.Current).Report)], areAll);
         var description = await ContinueAsync(merged.Description, reports, cancellationToken);
-        var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
+        SourceReport[] taken =
+        [
+            .. reports.Where(report => !merged.Refused.ContainsKey(report.From)).Select(report => report.By(description.Rules)),
+        ];
+        DataRefusals.Check(Job, description, taken);
+        var unscaled = PooledScale.Check(description, [.. taken.Select(static report => report.Report)]);
         WarnOnce(merged.Warnings.Append(unknown).Append(unscaled).OfType<string>());
         return new(DescriptionText.Write(description), merged.Refused);
     }

@@ -26,6 +26,18 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
     /// <param name="hasNewOutputs">True if the job replaces the model's last layer.</param>
     public DataDescription Describe(bool hasNewOutputs)
     {
+        if (FurtherColumns() is [_, ..] further)
+        {
+            var kept = new FileMatch(file, present with { Features = [.. present.Features.Except(further)] }, reports).Describe(
+                hasNewOutputs
+            );
+            var names = KnownData.Listed("column", further.Select(static feature => feature.Column));
+            return kept with
+            {
+                Choices = [$"The model file has no input for the {names}, so the run leaves that out.", .. kept.Choices ?? []],
+            };
+        }
+
         var scale = new FileScale(file, present);
         if ((LackOfInputs() ?? LackOfOutputs() ?? LackOfChange()) is { } lack)
         {
@@ -36,8 +48,10 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
             return own with { Doubts = [$"the model file does not know {lack}, so its {unused}: leave that out, or add the earlier rows"] };
         }
 
-        string[] doubts = [.. new[] { AbsentColumns(), scale.Doubt }.OfType<string>()];
-        return scale.AddTo(WithInputs(hasNewOutputs ? present : WithOutputs())) with { Doubts = doubts is [] ? null : doubts };
+        return scale.AddTo(WithInputs(hasNewOutputs ? present : WithOutputs())) with
+        {
+            Doubts = AbsentColumns() is { } absent ? [absent] : null,
+        };
     }
 
     /// <summary>The description for a job that only scores the file's network. Further columns are ignored, as in a prediction.</summary>
@@ -60,12 +74,18 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         var asked = file.IsPredictor && present.Standardize == "given" ? present with { Standardize = "pooled" } : present;
         var scale = new FileScale(file with { IsPredictor = false }, asked);
         var scored = scale.AddTo(WithInputs(WithOutputs()));
-        return scored with
-        {
-            Measured = file.IsPredictor ? Known.Measured : scored.Measured,
-            Doubts = scale.Doubt is { } doubt ? [doubt] : null,
-        };
+        return scored with { Measured = file.IsPredictor ? Known.Measured : scored.Measured };
     }
+
+    // If a column of the model is absent, a further one may be that column under a new name.
+    private DescribedFeature[] FurtherColumns() =>
+        present.Window is null
+        && Known.Window is null
+        && Known.Features.Count > 0
+        && AbsentColumns() is null
+        && !reports.Any(static report => report.HasNamedFeatures)
+            ? [.. present.Features.Where(feature => feature.Kind == "value" && _known.Find(feature) is null)]
+            : [];
 
     private string? LackOfForm() =>
         HasSameForm() ? null

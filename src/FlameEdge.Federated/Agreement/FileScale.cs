@@ -1,4 +1,5 @@
 using FlameEdge.Data;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Federated.Agreement;
@@ -15,16 +16,25 @@ internal sealed class FileScale(DescribedFile file, DataDescription present)
     /// <summary>True if the model scales its rows itself: a predictor, or a model that was learned from one.</summary>
     public bool IsInModel => Known.IsScaledInModel || (file.IsPredictor && Known.Standardize != "local");
 
-    /// <summary>Why the run cannot scale its rows as the model expects; null if it can.</summary>
-    public string? Doubt =>
-        Known.Standardize != "local" ? null
-        : file.IsPredictor && Known.Scale != 1 ? "the predictor multiplies its rows by 'scale' once more: name the model.onnx beside it"
-        : present.Standardize == "none" ? "the model file has learned with standardize: local, and these rows have no scale: write that too"
-        : null;
-
     /// <summary>Gives a description the scale to learn with.</summary>
+    /// <exception cref="DatasetException">The run cannot scale its rows as the model expects.</exception>
     public DataDescription AddTo(DataDescription description)
     {
+        if (file.IsPredictor && Known is { Standardize: "local", Scale: not 1 })
+        {
+            throw new DatasetException("the predictor would multiply its rows by 'scale' a second time; name the model.onnx beside it");
+        }
+
+        if (Known.Standardize == "local" && present.Standardize == "none")
+        {
+            return DescribedFigures.Without(description) with
+            {
+                Standardize = "local",
+                KeepsScale = true,
+                Choices = ["Each dataset gets standardize: local, as the model file has learned. For another scale, write 'standardize'."],
+            };
+        }
+
         if (IsInModel)
         {
             var filled = description.Features.Select(feature => feature with { Fill = FillOf(feature) });

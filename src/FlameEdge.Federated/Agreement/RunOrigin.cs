@@ -36,7 +36,9 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
         DataReport[] reports = [.. sources.Select(static source => source.Report)];
 
         // The file's scale needs no sums of the rows, which gateways may keep secret.
-        var described = ByFile(present, reports) is { KeepsScale: true } kept ? kept : ByFile(await complete(present), reports);
+        var described = ByFile(present, reports) is { KeepsScale: true } kept
+            ? kept
+            : ByFile(ConstantColumns.Mend(await complete(present)), reports);
         if (job.Rounds.Count == 0 || start?.Description is not { } known)
         {
             return described;

@@ -65,7 +65,7 @@ internal static class DataDoubts
             .Except(data.Description.Classes, StringComparer.Ordinal)
             .ToList()
             is [_, ..] lost
-            ? $"the model lacks the class {Listed(lost)}, because no file of it could be read: convert or replace the files"
+            ? $"the model lacks the class {Listed(lost)}, because no file of it could be read: convert, replace or remove the files"
             : null;
 
     // A job that lists its classes leaves out the others on purpose.

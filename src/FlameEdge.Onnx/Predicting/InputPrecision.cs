@@ -13,9 +13,6 @@ internal static class InputPrecision
     private const double RelativeError = 6e-8;
     private const double Tolerable = 1e-3;
 
-    // The rounded mean of millions of equal values leaves a deviation below this share of it.
-    private const double RoundingShare = 1e-10;
-
     // A column whose values are all equal gets this deviation.
     private const double OfConstant = 1;
 
@@ -25,12 +22,9 @@ internal static class InputPrecision
             .. description
                 .Features.Where(feature => ErrorOf(feature, description.Scale) > Tolerable)
                 .Select(feature =>
-                    feature is { Mean: [var mean], Deviation: [var deviation] }
-                    && (deviation == OfConstant || deviation < RoundingShare * Math.Abs(mean))
-                        ? $"column '{feature.Input}' is constant, so other values will look huge to the model. Ignore it and learn again."
-                        : $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
-                            + "predictor.onnx reads float32, which loses its small changes. "
-                            + "Subtract a constant from the column before learning."
+                    $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
+                    + "predictor.onnx reads float32, which loses its small changes. "
+                    + "Subtract a constant from the column before learning."
                 ),
         ];
 

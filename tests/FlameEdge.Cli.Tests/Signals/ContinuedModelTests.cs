@@ -104,6 +104,69 @@ public sealed class ContinuedModelTests : IDisposable
         Assert.Contains(named, _sites.Doubts[0], StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("model.onnx")]
+    [InlineData("predictor.onnx")]
+    public async Task A_further_column_is_left_out_and_the_answers_stay(string file)
+    {
+        var year = Table("year", [0, 1, 2], "amps", "heat", "state");
+        await _sites.RunAsync([year, "--label", "state", .. s_short]);
+        var before = await _sites.PredictAsync(year);
+
+        var month = Table("month", [0, 1, 2], "wear", "amps", "heat", "state");
+        var run = await _sites.RunAsync([month, "--label", "state", "--model", Keep(file), .. s_still]);
+
+        Assert.Contains("no input for the column 'wear'", run.Output + run.Error, StringComparison.Ordinal);
+        AssertAlike(before.Output, (await _sites.PredictAsync(year)).Output);
+    }
+
+    [Theory]
+    [InlineData("model.onnx")]
+    [InlineData("predictor.onnx")]
+    public async Task A_job_without_a_scale_takes_the_local_one_of_its_model_file(string file)
+    {
+        var year = Table("year", [0, 1, 2], "amps", "heat", "state");
+        await _sites.RunJobAsync(Job(year, "standardize: local", "kind: softmax", 0.5));
+        var loss = (double)_sites.LastRound["loss"]!;
+        var before = await _sites.PredictAsync(year);
+
+        var run = await _sites.RunJobAsync(Job(year, "require: [state]", $"kind: onnx, path: {Keep(file)}", 1e-12));
+
+        Assert.Contains("Each dataset gets standardize: local", run.Output + run.Error, StringComparison.Ordinal);
+        Assert.Equal(loss, (double)_sites.LastRound["loss"]!, 1e-5);
+        AssertAlike(before.Output, (await _sites.PredictAsync(year)).Output);
+    }
+
+    [Fact]
+    public async Task A_predictor_that_would_apply_its_scale_twice_is_refused()
+    {
+        const string Keys = "standardize: local, scale: 0.01";
+        var year = Table("year", [0, 1, 2], "amps", "heat", "state");
+        await _sites.RunJobAsync(Job(year, Keys, "kind: softmax", 0.5));
+
+        var job = _sites.WriteJob(Job(year, Keys, $"kind: onnx, path: {Keep("predictor.onnx")}", 0.5));
+        var refused = await Outcome.OfAsync("run", job, "--simulate", "--out", _sites["no"]);
+
+        Assert.Equal(ExitCode.BadData, refused.Code);
+        Assert.Contains("a second time; name the model.onnx", refused.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("0.03")]
+    [InlineData("1000000007")]
+    public async Task A_constant_column_changes_no_answer(string constant)
+    {
+        var year = Table("year", [0, 1, 2], "amps", "heat", "state");
+        var lines = File.ReadAllLines(year);
+        _sites.Write("year.csv", lines.Select((line, at) => $"{(at == 0 ? "plant" : constant)},{line}"));
+        await _sites.RunJobAsync(Job(year, "standardize: pooled", "kind: softmax", 0.5));
+
+        var with = await _sites.PredictAsync(year);
+        var without = await _sites.PredictAsync(_sites.Write("gaps.csv", lines.Select((line, at) => $"{(at == 0 ? "plant" : "")},{line}")));
+
+        AssertAlike(with.Output.Replace($"\n{constant},", "\n,", StringComparison.Ordinal), without.Output);
+    }
+
     [Fact]
     public async Task A_predictor_that_cannot_be_trained_is_refused_and_its_network_goes_on()
     {

@@ -47,18 +47,55 @@ public sealed class GoodPartsTests : IDisposable
         Assert.Equal((double)_sites.LastRound["numbers"]![0]!["mae"]!, held, 0.01);
     }
 
-    [Fact]
-    public async Task Subfolders_that_are_all_learned_are_named_with_the_command_for_the_good_one()
+    [Theory]
+    [InlineData("good", "crack")]
+    [InlineData("nut/0_OK", "nut/bent")]
+    [InlineData("train/good", "train/crack")]
+    public async Task Defects_beside_the_good_parts_are_counted_and_not_learned(string good, string bad)
     {
-        _sites.Pictures("site", 10);
+        WriteFolder(good, 20, isWorn: false);
+        WriteFolder(bad, 5, isWorn: true);
 
-        Assert.Matches("learned as usual: ok, worn.*flame-edge run .*ok'? --predict input", (await LearnAsync("site")).Output);
+        var run = await LearnAsync("site");
+
+        Assert.Equal(4, (int?)_sites.LastRound["evaluationRows"]);
+        Assert.Contains("as usual too, add --all-folders", run.Output, StringComparison.Ordinal);
+        Assert.Contains("finds 5 of 5 defects", run.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_of_all_folders_resumes_with_them_also_without_the_option()
+    {
+        _sites.Pictures("site", 20);
+        string[] words = [_sites["site"], "--predict", "input", "--set", "rounds.count=1"];
+        await _sites.RunAsync([.. words, "--all-folders"]);
+        var saved = _sites.SavedJob;
+
+        var resumed = await _sites.RunAsync([.. words, "--resume"]);
+
+        Assert.Contains("devices: [site]", saved, StringComparison.Ordinal);
+        Assert.Equal(saved, _sites.SavedJob);
+        Assert.DoesNotContain("is learned", resumed.Output, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("features: texture, ", 1, "are left out")]
-    [InlineData("", 4, "count as usual too")]
-    public async Task A_job_of_textures_leaves_defects_out_and_one_of_pixels_keeps_its_rows(string key, int held, string warning)
+    [InlineData("left", "right", true)]
+    [InlineData("ok_front", "ok_back", false)]
+    public async Task Subfolders_whose_names_show_no_defects_are_all_learned(string first, string second, bool isDoubted)
+    {
+        WriteFolder(first, 10, isWorn: false);
+        WriteFolder(second, 10, isWorn: false);
+
+        var run = await LearnAsync("site");
+
+        Assert.Contains("devices: [site]", _sites.SavedJob, StringComparison.Ordinal);
+        Assert.Equal(isDoubted, run.Output.Contains("All subfolders are learned as usual", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("features: texture, ")]
+    [InlineData("")]
+    public async Task A_job_file_leaves_defects_and_masks_out(string key)
     {
         Write("train/good", "test/good", "test/crack");
 
@@ -67,8 +104,8 @@ public sealed class GoodPartsTests : IDisposable
                 + "model: { kind: mlp, hidden: [4] }\nrounds: { count: 1 }"
         );
 
-        Assert.Equal(held, (int?)_sites.LastRound["evaluationRows"]);
-        Assert.Matches($"5 files are in no class .* {warning}", run.Output + run.Error);
+        Assert.Equal(1, (int?)_sites.LastRound["evaluationRows"]);
+        Assert.Matches("5 files are in no class .* are left out", run.Output + run.Error);
     }
 
     [Theory]
@@ -116,14 +153,17 @@ public sealed class GoodPartsTests : IDisposable
     // The good part of the test is a copy of a held-out one, so it cannot exceed the limit.
     private void Write(string learned, string good, string bad)
     {
-        foreach (var (folder, count) in new[] { (learned, 20), (bad, 3), ("ground_truth/crack", 2) })
-        {
-            for (var number = 0; number < count; number++)
-            {
-                _sites.Write($"site/{folder}/{number:00}.png", PictureBytes.Grey(_sites.Stripes(isWorn: folder != learned)));
-            }
-        }
-
+        WriteFolder(learned, 20, isWorn: false);
+        WriteFolder(bad, 3, isWorn: true);
+        WriteFolder("ground_truth/crack", 2, isWorn: true);
         _sites.Write($"site/{good}/19.png", File.ReadAllBytes(_sites[$"site/{learned}/19.png"]));
+    }
+
+    private void WriteFolder(string folder, int count, bool isWorn)
+    {
+        for (var number = 0; number < count; number++)
+        {
+            _sites.Write($"site/{folder}/{number:00}.png", PictureBytes.Grey(_sites.Stripes(isWorn)));
+        }
     }
 }

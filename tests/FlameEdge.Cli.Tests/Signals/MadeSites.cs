@@ -60,7 +60,10 @@ internal sealed class MadeSites : IDisposable
         Folder(site, count, "wav", isWorn => new WavBytes().Of(Tone(isWorn, samples)));
 
     /// <summary>Runs a job with these keys beside its topology.</summary>
-    public Task<Outcome> RunJobAsync(string keys)
+    public Task<Outcome> RunJobAsync(string keys) => RunAsync(WriteJob(keys));
+
+    /// <summary>Writes a job with these keys beside its topology.</summary>
+    public string WriteJob(string keys)
     {
         const string Head = """
             job: made
@@ -68,7 +71,7 @@ internal sealed class MadeSites : IDisposable
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             """;
-        return RunAsync(Write("job.yaml", [Head, keys]));
+        return Write("job.yaml", [Head, keys]);
     }
 
     public async Task<Outcome> RunAsync(params string[] arguments)

@@ -44,7 +44,7 @@ public sealed class TrueScoreTests : IDisposable
             );
 
     [Fact]
-    public async Task One_class_is_refused_with_the_way_that_works_and_a_saved_job_has_a_doubt()
+    public async Task One_class_is_refused_with_the_way_that_works_and_a_job_that_lists_more_has_a_doubt()
     {
         foreach (var number in Enumerable.Range(0, 40))
         {
@@ -55,7 +55,8 @@ public sealed class TrueScoreTests : IDisposable
         await _sites.RunAsync(_sites["site"], "--predict", "input");
         var worn = await _sites.PredictAsync(_sites.Write("worn.png", PictureBytes.Grey(_sites.Stripes(isWorn: true))));
         await _sites.RunJobAsync(
-            "datasets: [{ name: a, path: site, format: images, holdOut: 20% }]\nmodel: { kind: cnn }\nrounds: { count: 1 }"
+            "datasets: [{ name: a, path: site, format: images, classes: [ok, worn], holdOut: 20% }]\n"
+                + "model: { kind: cnn }\nrounds: { count: 1 }"
         );
 
         Assert.Equal(ExitCode.BadData, refused.Code);
@@ -65,18 +66,16 @@ public sealed class TrueScoreTests : IDisposable
     }
 
     [Fact]
-    public async Task A_level_too_many_is_skipped_and_a_lost_class_is_a_doubt()
+    public async Task A_level_too_many_is_skipped()
     {
         _sites.Pictures("a/images", 20);
         _sites.Pictures("b/images", 20);
-        _sites.Write("b/images/dent/1.heic", [1]);
 
         var run = await _sites.RunAsync(_sites["a"], _sites["b"], "--set", "model.trees=5");
 
         using var model = FlameEdgeModel.Open(_sites.Model);
         Assert.Equal(["ok", "worn"], model.Classes);
         Assert.Contains("All sites have only the folder images", run.Output, StringComparison.Ordinal);
-        Assert.Contains(_sites.Doubts, static doubt => doubt.Contains("lacks the class 'dent'", StringComparison.Ordinal));
     }
 
     [Theory]

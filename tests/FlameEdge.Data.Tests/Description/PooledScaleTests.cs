@@ -64,7 +64,10 @@ public sealed class PooledScaleTests : TemporaryFiles
             },
         ];
 
-        Assert.Equal(expected, PooledScale.Fault(new() { Labels = LabelKind.Names, Classes = [] }, reports));
+        string? Check() => PooledScale.Check(new() { Labels = LabelKind.Names, Classes = [] }, reports);
+
+        var isRefused = (first, second) is ("pooled", "none");
+        Assert.Equal(expected, isRefused ? Assert.Throws<Diagnostics.DatasetException>(Check).Message : Check());
     }
 
     [Fact]

@@ -309,25 +309,6 @@ public class PredictorFileTests
         );
     }
 
-    [Fact]
-    public void A_deviation_that_only_rounding_has_made_is_that_of_a_constant_column()
-    {
-        var description = s_description with
-        {
-            Features =
-            [
-                new()
-                {
-                    Column = "gap",
-                    Mean = [0.03],
-                    Deviation = [1e-16],
-                },
-            ],
-        };
-
-        Assert.Contains("'gap' is constant", Assert.Single(InputPrecision.Warnings(description)), StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(4_136_001, 1, false)]
     [InlineData(4_136_001, 0.01, false)]
@@ -344,7 +325,7 @@ public class PredictorFileTests
         var warnings = InputPrecision.Warnings(s_description with { Features = [plant], Scale = scale });
 
         Assert.Equal(isNamed ? 1 : 0, warnings.Count);
-        Assert.All(warnings, static warning => Assert.Contains("'plant' is constant", warning, StringComparison.Ordinal));
+        Assert.All(warnings, static warning => Assert.Contains("'plant' is around", warning, StringComparison.Ordinal));
     }
 
     private static IReadOnlyDictionary<string, string> MetadataOf(string path)

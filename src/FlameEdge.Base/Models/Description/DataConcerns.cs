@@ -14,4 +14,7 @@ internal sealed record DataConcerns
 
     /// <summary>True if all class folders have the same subfolders, which may be the real classes.</summary>
     public bool RepeatsFolders { get; init; }
+
+    /// <summary>The bits that pictures of 16 bits use, if these are fewer and the job names none; otherwise null.</summary>
+    public int? UsedBits { get; init; }
 }

@@ -136,6 +136,9 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool KeepsScale { get; init; }
 
+    /// <summary>What the run has chosen because of its model file, one line each; null for nothing. It is not stored.</summary>
+    internal IReadOnlyList<string>? Choices { get; init; }
+
     /// <summary>How the data differ from the model that the run was to start from. Here they outlast a restart; null for none.</summary>
     [JsonInclude]
     internal IReadOnlyList<string>? Doubts { get; init; }

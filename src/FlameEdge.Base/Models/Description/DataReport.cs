@@ -67,6 +67,10 @@ public sealed record DataReport
     [JsonInclude]
     internal IReadOnlyList<ChosenSeries>? Chosen { get; init; }
 
+    /// <summary>The column that names the sensors whose rows 'ahead' and 'lags' would mix; null for none.</summary>
+    [JsonInclude]
+    internal string? MixedBy { get; init; }
+
     /// <summary>Columns that can be features, in the file's order, or those that the job names, in its order.</summary>
     public IReadOnlyList<DescribedFeature> Columns { get; init; } = [];
 

@@ -1,3 +1,5 @@
+using FlameEdge.Diagnostics;
+
 namespace FlameEdge.Models.Description;
 
 /// <summary>Computes the common mean and deviation from each report's exact sums, for files that no single worker can read.</summary>
@@ -37,15 +39,28 @@ internal static class PooledScale
             : scaled;
     }
 
-    /// <summary>A warning if some datasets ask for a common scale and others prevent it; otherwise null.</summary>
-    public static string? Fault(DataDescription description, IReadOnlyList<DataReport> reports) =>
-        description.Mean is null
-        && description.Features.All(feature => feature.Mean is null)
-        && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "pooled" }) is { } pooled
-        && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "none" or "local" }) is { } other
-            ? $"{pooled.Source} has standardize: pooled, but {other.Source} has {other.Standardize}, so there is no common scale. "
-                + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
-            : null;
+    /// <summary>Checks that no dataset prevents the common scale that others ask for.</summary>
+    /// <returns>A warning if some datasets have a scale of their own; otherwise null.</returns>
+    /// <exception cref="DatasetException">Some have no scale at all, so one value would mean different things to the model.</exception>
+    public static string? Check(DataDescription description, IReadOnlyList<DataReport> reports)
+    {
+        DataReport? With(string kind) => reports.FirstOrDefault(report => !report.IsScored && report.Standardize == kind);
+        if (
+            description.KeepsScale
+            || description.Mean is not null
+            || description.Features.Any(static feature => feature.Mean is not null)
+            || With("pooled") is not { } pooled
+            || (With("none") ?? With("local")) is not { } other
+        )
+        {
+            return null;
+        }
+
+        var fault =
+            $"{pooled.Source} has standardize: pooled, but {other.Source} has {other.Standardize}, so there is no common scale. "
+            + "Write the same for all; next to 'onBoard', the setting applies to every gateway.";
+        return other.Standardize == "none" ? throw new DatasetException(fault) : fault;
+    }
 
     // The sums are not needed any more, so the description omits them.
     private static DescribedFeature Scaled(DescribedFeature feature, IReadOnlyList<DescribedFeature> reported) =>

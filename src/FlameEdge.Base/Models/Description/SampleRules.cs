@@ -7,5 +7,8 @@ internal static class SampleRules
     public const int Former = 0;
 
     /// <summary>Whole recordings or the files of a folder <c>test</c> are held out, and pictures are shrunk as Pillow does it.</summary>
-    public const int Current = 1;
+    public const int WholeFiles = 1;
+
+    /// <summary>Also, each autoencoder leaves out the classes that a folder <c>train</c> lacks, and the files beside that folder.</summary>
+    public const int Current = 2;
 }

@@ -12,6 +12,7 @@ internal static class SeriesTurns
     private const int Sooner = 10;
 
     private static readonly string[] s_ids = ["id", "sensor", "device", "meter", "channel", "node", "station", "machine", "address"];
+    private static readonly string[] s_sensors = ["sensor", "device", "meter", "node", "station", "machine"];
     private static readonly string[] s_idEnds = ["_id", " id", ".id", "-id"];
 
     /// <summary>True for a column such as <c>sensor</c> or <c>deviceId</c>, whose numbers are names.</summary>
@@ -19,6 +20,14 @@ internal static class SeriesTurns
         s_ids.Contains(column, StringComparer.OrdinalIgnoreCase)
         || column is [.., >= 'a' and <= 'z', 'I', 'd' or 'D']
         || Array.Exists(s_idEnds, end => column.EndsWith(end, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>True for a column such as <c>sensor</c> or <c>machine_id</c>. One series may well take turns in <c>recipe_id</c>.</summary>
+    public static bool NamesSensors(string column)
+    {
+        var letters = string.Concat(column.Where(char.IsLetter));
+        var noun = letters.EndsWith("id", StringComparison.OrdinalIgnoreCase) ? letters[..^2] : letters;
+        return s_sensors.Contains(noun, StringComparer.OrdinalIgnoreCase);
+    }
 
     /// <summary>True if a cell may name a series. Measured values and times of day recur too, but name none.</summary>
     public static bool MayName(string column, string cell) => IsId(column) || !(CsvLayout.IsNumber(cell) || TimeStamps.IsTime(cell));

@@ -39,6 +39,9 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>The series columns in which <c>rows.where</c> chooses one series.</summary>
     public IReadOnlyList<string> Chosen { get; init; } = [];
 
+    /// <inheritdoc cref="TimeOrder.MixedBy"/>
+    public string? MixedBy { get; init; }
+
     /// <summary>Warnings, one line each.</summary>
     public IReadOnlyList<DataText> Notes { get; init; } = [];
 

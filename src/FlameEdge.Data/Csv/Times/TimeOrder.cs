@@ -28,6 +28,9 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
     /// <summary>Maps each position whose row changes to its new row. A series keeps the same set of positions in the file.</summary>
     public Dictionary<int, int> Moved { get; } = [];
 
+    /// <summary>The column that names sensors whose rows take turns; null for none.</summary>
+    public string? MixedBy { get; private set; }
+
     /// <summary>Warnings, one line each.</summary>
     public List<DataText> Notes { get; } = [];
 
@@ -140,6 +143,7 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
         }
         else if (Doubled.Count == 0 && series is [var one, ..] && SeriesColumn.TakingTurns(rows, one) is { } column)
         {
+            MixedBy = SeriesTurns.NamesSensors(column.Name) ? column.Name : null;
             Notes.Add(
                 $"{rows.Table.Name:shown}: the rows seem to belong to several series, and 'ahead' and 'lags' would mix them.{AdviceOf(column)}"
             );

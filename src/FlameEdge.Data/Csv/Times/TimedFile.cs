@@ -153,7 +153,13 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         }
 
         order.Add(series);
-        var line = LineOf(rows, series, order.All, hold) with { Doubled = order.Doubled, Twins = order.Twins, Notes = order.Notes };
+        var line = LineOf(rows, series, order.All, hold) with
+        {
+            Doubled = order.Doubled,
+            Twins = order.Twins,
+            MixedBy = order.MixedBy,
+            Notes = order.Notes,
+        };
         line.Passed.UnionWith(order.Passed);
         return (line, order.Moved);
     }

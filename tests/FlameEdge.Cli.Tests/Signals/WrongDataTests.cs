@@ -1,0 +1,102 @@
+using System.Globalization;
+using FlameEdge.Testing.Samples;
+
+namespace FlameEdge.Cli.Tests.Signals;
+
+/// <summary>Data that can only give a wrong model are refused before the first round, and data that resemble them are not.</summary>
+[Trait("group", "all")]
+public sealed class WrongDataTests : IDisposable
+{
+    private const string Softmax = "model: { kind: softmax }\nrounds: { count: 1 }";
+    private const string Forecast =
+        "datasets: [{ name: a, path: a.csv, label: level, ahead: 10m, standardize: pooled }]\npredict: number\n";
+    private readonly MadeSites _sites = new();
+
+    public void Dispose() => _sites.Dispose();
+
+    [Theory]
+    [InlineData("ok", "softmax")]
+    [InlineData("0", "softmax")]
+    [InlineData("ok", "trees")]
+    public async Task A_job_file_with_one_class_is_refused(string label, string kind)
+    {
+        _sites.Write("a.csv", Enumerable.Range(0, 40).Select(row => $"{row % 7}.5,{label}").Prepend("heat,state"));
+
+        var error = await RefusalAsync($"datasets: [{{ name: a, path: a.csv, label: state }}]\nmodel: {{ kind: {kind} }}");
+
+        Assert.Matches($"only one class, '{label}'.* write predict: input", error);
+    }
+
+    [Fact]
+    public async Task A_class_without_a_readable_file_is_refused_unless_the_job_lists_the_others()
+    {
+        _sites.Pictures("site", 20);
+        _sites.Write("site/dent/1.heic", [1]);
+
+        var error = await RefusalAsync($"datasets: [{{ name: a, path: site, format: images }}]\n{Softmax}");
+
+        Assert.Matches("lacks the class 'dent'.* convert, replace or remove", error);
+        await _sites.RunJobAsync($"datasets: [{{ name: a, path: site, format: images, classes: [ok, worn] }}]\n{Softmax}");
+    }
+
+    [Theory]
+    [InlineData("sensor")]
+    [InlineData("Machine_ID")]
+    public async Task A_forecast_that_would_mix_sensors_is_refused(string column)
+    {
+        WriteTurns(column);
+
+        Assert.Contains($"a.csv: column '{column}' names several series", await RefusalAsync(Forecast + Softmax), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task One_series_may_take_turns_between_recipes()
+    {
+        WriteTurns("recipe_id");
+
+        await _sites.RunJobAsync(Forecast + Softmax);
+
+        Assert.True(File.Exists(_sites.Model));
+    }
+
+    [Theory]
+    [InlineData(1000, "", true)]
+    [InlineData(1000, ", bits: 10", false)]
+    [InlineData(1000, ", bits: 16", false)]
+    [InlineData(16000, "", false)]
+    public async Task Pictures_that_would_be_almost_black_are_refused(ushort brightest, string key, bool isRefused)
+    {
+        _sites.Write("site/ok/1.tif", PictureBytes.Tiff([brightest, 1, 2, 3]));
+        _sites.Write("site/worn/1.tif", PictureBytes.Tiff([3, 2, 1, brightest]));
+
+        var run = await RunAsync($"datasets: [{{ name: a, path: site, format: images{key} }}]\n{Softmax}");
+
+        Assert.Equal(isRefused ? ExitCode.BadData : ExitCode.Ok, run.Code);
+        Assert.Equal(isRefused, run.Error.Contains("only 10 of their 16 bits, so the model would see them", StringComparison.Ordinal));
+    }
+
+    // Two series take turns, with levels near 0 and 1000.
+    private void WriteTurns(string column)
+    {
+        var start = new DateTime(2026, 3, 1, 0, 0, 0, DateTimeKind.Utc);
+        var rows = Enumerable
+            .Range(0, 200)
+            .Select(row =>
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{start.AddMinutes(5 * row):yyyy-MM-dd HH:mm},{(row % 2 == 0 ? "east" : "west")},{(1000 * (row % 2)) + (row % 7)}.5"
+                )
+            );
+        _sites.Write("a.csv", rows.Prepend($"at,{column},level"));
+    }
+
+    private Task<Outcome> RunAsync(string keys) => Outcome.OfAsync("run", _sites.WriteJob(keys), "--out", _sites.Out, "--simulate");
+
+    private async Task<string> RefusalAsync(string keys)
+    {
+        var run = await RunAsync(keys);
+        Assert.True(run.Code == ExitCode.BadData, run.Output + run.Error);
+        Assert.False(File.Exists(_sites.Model));
+        return run.Error;
+    }
+}
