@@ -1,12 +1,18 @@
 using System.Net;
 using System.Net.Sockets;
 using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt.Embedded;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using MQTTnet.Adapter;
+using MQTTnet.Diagnostics.Logger;
+using MQTTnet.Formatter;
+using MQTTnet.Packets;
 using MQTTnet.Protocol;
 using MQTTnet.Server;
+using MQTTnet.Server.Internal.Adapter;
 
 namespace FlameEdge.Mqtt;
 
@@ -16,34 +22,30 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     // Another program may take a free port before the broker listens on it. Then the broker tries another port.
     private const int PortAttempts = 8;
 
-    private readonly MqttServer _server;
+    private static readonly TimeSpan s_expiryCheck = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_firstPacket = TimeSpan.FromSeconds(100);
+
+    private readonly MqttTcpServerAdapter _listener = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly EmbeddedBrokerOptions _options;
     private readonly ILogger _logger;
-    private readonly IndexedRoutes? _routes;
-    private long _published;
-    private long _delivered;
-    private long _dropped;
+    private readonly EmbeddedGate? _gate;
+    private readonly BrokerSessions _sessions;
+    private readonly ITimer _expiring;
+    private int _connections;
+    private int _hasDropped;
     private int _isStopped;
 
-    private EmbeddedBroker(MqttServer server, EmbeddedBrokerOptions options, int port, ILogger logger)
+    private EmbeddedBroker(EmbeddedBrokerOptions options, int port, ILogger logger)
     {
-        _server = server;
         _options = options;
         _logger = logger;
         Port = port;
-        server.ValidatingConnectionAsync += OnConnectingAsync;
-        if (options is { Access: not null } or { HasPasswords: true })
-        {
-            new EmbeddedGate(options.Access, new(options), LogNoPasswords).Guard(server);
-        }
-        else if (options.IndexedTopics is not null)
-        {
-            _routes = new(server);
-        }
-
-        server.InterceptingPublishAsync += OnPublishAsync;
-        server.InterceptingClientEnqueueAsync += OnEnqueueAsync;
-        server.QueuedApplicationMessageOverwrittenAsync += OnOverwrittenAsync;
+        _gate = options is { Access: not null } or { HasPasswords: true } ? new(options.Access, new(options), LogNoPasswords) : null;
+        _sessions = new(options, OnDropped);
+        _expiring = options.Time.CreateTimer(_ => _sessions.DeleteExpired(), null, s_expiryCheck, s_expiryCheck);
+        var stopping = _stopping.Token;
+        _listener.ClientHandler = client => ServeAsync(client, stopping);
     }
 
     /// <summary>The port on which the broker listens.</summary>
@@ -56,7 +58,10 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         );
 
     /// <summary>The numbers of packets that were published, delivered and dropped so far.</summary>
-    public BrokerTraffic Traffic => new(Interlocked.Read(ref _published), Interlocked.Read(ref _delivered), Interlocked.Read(ref _dropped));
+    public BrokerTraffic Traffic => _sessions.Traffic;
+
+    /// <inheritdoc cref="BrokerSessions.QueuedBytes"/>
+    internal long QueuedBytes => _sessions.QueuedBytes;
 
     /// <summary>Raised when a packet was dropped because a client's queue was full. The event data holds the client's id.</summary>
     public event EventHandler<PacketDroppedEventArgs>? PacketDropped;
@@ -72,20 +77,16 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             var port = options.Port == 0 ? FreePort(options.Address) : options.Port;
-            var broker = new EmbeddedBroker(
-                ServerOf(Configure(options, port)),
-                options,
-                port,
-                logger ?? NullLogger<EmbeddedBroker>.Instance
-            );
+            var listening = Configure(options, port);
+            var broker = new EmbeddedBroker(options, port, logger ?? NullLogger<EmbeddedBroker>.Instance);
             try
             {
-                await broker._server.StartAsync();
+                await broker._listener.StartAsync(listening, MqttNetNullLogger.Instance);
                 return broker;
             }
             catch (SocketException exception)
             {
-                broker._server.Dispose();
+                await broker.StopAsync();
                 if (options.Port == 0 && attempt < PortAttempts)
                 {
                     continue;
@@ -111,7 +112,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     public async Task WaitUntilUnusedAsync(TimeSpan bound)
     {
         using var patience = new CancellationTokenSource(bound);
-        while (!patience.IsCancellationRequested && (await _server.GetClientsAsync()).Count > 0)
+        while (!patience.IsCancellationRequested && Volatile.Read(ref _connections) > 0)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, CancellationToken.None);
         }
@@ -126,16 +127,16 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
 
         await CallerThread.LeaveAsync();
-        try
-        {
-            await _server.StopAsync(new MqttServerStopOptions()).WaitAsync(_options.StopTimeout);
-        }
-        catch (TimeoutException)
+        _listener.Dispose();
+        await _expiring.DisposeAsync();
+        await _stopping.CancelAsync();
+        await WaitUntilUnusedAsync(_options.StopTimeout);
+        if (Volatile.Read(ref _connections) > 0)
         {
             LogStopGivenUp(Port);
         }
 
-        _server.Dispose();
+        _stopping.Dispose();
     }
 
     /// <inheritdoc/>
@@ -169,22 +170,11 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
     }
 
-    private static MqttServer ServerOf(MqttServerOptions configured)
-    {
-        var factory = new MqttServerFactory();
-        var turns = new RetainedTurns();
-        return factory.CreateMqttServer(configured, factory.DefaultServerAdapters.Select(make => new GuestListener(make(factory), turns)));
-    }
-
     private static MqttServerOptions Configure(EmbeddedBrokerOptions options, int port)
     {
         try
         {
-            return Listening(new MqttServerOptionsBuilder(), options, port)
-                .WithMaxPendingMessagesPerClient(options.QueueLimit)
-                .WithPendingMessagesOverflowStrategy(MqttPendingMessagesOverflowStrategy.DropOldestQueuedMessage)
-                .WithPersistentSessions()
-                .Build();
+            return Listening(new MqttServerOptionsBuilder(), options, port).Build();
         }
         catch (CredentialsException exception)
         {
@@ -208,66 +198,94 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
-    // An MQTT 5 client may connect without a client id, as many tools do. GuestChannel has already named such clients of MQTT 3.1.1.
-    private static Task OnConnectingAsync(ValidatingConnectionEventArgs connecting)
-    {
-        if (connecting.ClientId is null or "")
-        {
-            connecting.AssignedClientIdentifier = GuestListener.NewName();
-        }
+    private static MqttConnAckPacket? RefusalOf(MqttConnectPacket connect, bool isAdmitted) =>
+        connect.ClientId.Length == 0
+            ? new()
+            {
+                ReasonCode = MqttConnectReasonCode.ClientIdentifierNotValid,
+                ReturnCode = MqttConnectReturnCode.ConnectionRefusedIdentifierRejected,
+            }
+        : isAdmitted ? null
+        : new() { ReasonCode = MqttConnectReasonCode.NotAuthorized, ReturnCode = MqttConnectReturnCode.ConnectionRefusedNotAuthorized };
 
-        return Task.CompletedTask;
+    // The listener closes the connection when this ends, also with an exception.
+    private async Task ServeAsync(IMqttChannelAdapter client, CancellationToken stopping)
+    {
+        Interlocked.Increment(ref _connections);
+        try
+        {
+            using var patience = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+            patience.CancelAfter(s_firstPacket);
+            if (await client.ReceivePacketAsync(patience.Token) is not MqttConnectPacket connect)
+            {
+                return;
+            }
+
+            var welcome = WelcomeOf(connect, client.PacketFormatterAdapter.ProtocolVersion);
+            var rights = _gate?.Admit(connect, client.ClientCertificate);
+            if (RefusalOf(connect, isAdmitted: _gate is null || rights is not null) is { } refusal)
+            {
+                await client.SendPacketAsync(refusal, patience.Token);
+                return;
+            }
+
+            using var connection = new BrokerConnection(client, connect, _sessions, _options, bytes =>
+                LogTooLarge(connect.ClientId, bytes, _options.MaximumPacketBytes)
+            );
+            await connection.RunAsync(welcome, rights, stopping);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _connections);
+        }
     }
 
-    private Task OnPublishAsync(InterceptingPublishEventArgs publish)
+    // Many tools connect without a client id, and get one here. MQTT 3.1.1 allows that only for clean sessions.
+    private MqttConnAckPacket WelcomeOf(MqttConnectPacket connect, MqttProtocolVersion version)
     {
-        if (publish.ApplicationMessage.Payload.Length > _options.MaximumPacketBytes)
+        var isGuest = string.IsNullOrEmpty(connect.ClientId) && (connect.CleanSession || version == MqttProtocolVersion.V500);
+        connect.ClientId = isGuest ? $"guest-{Guid.NewGuid():n}" : connect.ClientId ?? string.Empty;
+        return new()
         {
-            LogTooLarge(publish.ClientId, publish.ApplicationMessage.Payload.Length, _options.MaximumPacketBytes);
-            publish.ProcessPublish = false;
-            publish.CloseConnection = true;
-            return Task.CompletedTask;
-        }
-
-        Interlocked.Increment(ref _published);
-        if (
-            _routes is not null
-            && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
-            && Array.Exists(_options.IndexedTopics!, start => topic.StartsWith(start, StringComparison.Ordinal))
-        ) // Routes exist only if IndexedTopics is set, so it is not null.
-        {
-            publish.ProcessPublish = false;
-            Interlocked.Add(ref _delivered, _routes.Deliver(publish.ClientId, message));
-        }
-
-        return Task.CompletedTask;
+            AssignedClientIdentifier = isGuest ? connect.ClientId : null,
+            MaximumPacketSize = (uint)_options.MaximumPacketBytes,
+            MaximumQoS = MqttQualityOfServiceLevel.ExactlyOnce,
+            RetainAvailable = true,
+            SubscriptionIdentifiersAvailable = true,
+            WildcardSubscriptionAvailable = true,
+        };
     }
 
-    private Task OnEnqueueAsync(InterceptingClientApplicationMessageEnqueueEventArgs enqueue)
-    {
-        Interlocked.Increment(ref _delivered);
-        return Task.CompletedTask;
-    }
-
-    private Task OnOverwrittenAsync(QueueMessageOverwrittenEventArgs overwritten)
+    private void OnDropped(string client)
     {
         Queues.CountDrop("embedded broker");
 
         // Log only the first drop, because thousands more would hide it from the operator.
-        if (Interlocked.Increment(ref _dropped) == 1)
+        if (Interlocked.Exchange(ref _hasDropped, 1) == 0)
         {
-            LogDropped(overwritten.ReceiverClientId, _options.QueueLimit);
+            LogDropped(client, _options.QueueLimit, _options.QueueBytes);
         }
 
-        PacketDropped?.Invoke(this, new PacketDroppedEventArgs(overwritten.ReceiverClientId));
-        return Task.CompletedTask;
+        try
+        {
+            PacketDropped?.Invoke(this, new PacketDroppedEventArgs(client));
+        }
+        catch (Exception exception)
+        {
+            // This runs for the sender's connection, which must go on.
+            LogHandlerFailed(exception);
+        }
     }
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "The embedded broker dropped a packet for {Client}: {Limit} were waiting. It reads too slowly or not at all; further drops are only counted."
+        Message = "The embedded broker dropped a packet for {Client}: its queue holds at most {Limit} packets and {Bytes} bytes. "
+            + "It reads too slowly or not at all; further drops are only counted."
     )]
-    private partial void LogDropped(string client, int limit);
+    private partial void LogDropped(string client, int limit, long bytes);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A handler of the embedded broker's PacketDropped has failed.")]
+    private partial void LogHandlerFailed(Exception exception);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The embedded broker accepts no password: {Why}")]
     private partial void LogNoPasswords(string why);

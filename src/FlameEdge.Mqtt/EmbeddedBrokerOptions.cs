@@ -46,13 +46,19 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>The maximum number of packets that wait for one client. Beyond it, the broker drops the oldest.</summary>
     public int QueueLimit { get; set; } = 100_000;
 
-    /// <summary>Largest message, in bytes. The broker disconnects a client that sends a larger one.</summary>
-    public int MaximumPacketBytes { get; set; } = 1024 * 1024;
+    /// <summary>
+    /// The maximum size in bytes of the packets for one client that wait or are not acknowledged yet. Beyond it, the broker drops the
+    /// oldest that waits.
+    /// </summary>
+    public long QueueBytes { get; set; } = 128 * 1024 * 1024;
 
     /// <summary>
-    /// The prefixes of the topics whose receivers are found by an index; null for no index. Only for a broker without logins.
+    /// Largest message, in bytes. The broker announces it to clients of MQTT 5, and disconnects a client that sends a larger one.
     /// </summary>
-    internal string[]? IndexedTopics { get; set; }
+    public int MaximumPacketBytes { get; set; } = 1024 * 1024;
+
+    /// <summary>The clock for the expiry of sessions and for silent clients.</summary>
+    internal TimeProvider Time { get; set; } = TimeProvider.System;
 
     internal bool HasPasswords => PasswordFile is not null || Passwords.Count > 0;
 

@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Embedded;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

@@ -287,15 +287,9 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
     private async Task<EmbeddedBroker> StartBrokerAsync()
     {
-        var isLarge = plan.Workers.Count > FewWorkers;
-        var options = new EmbeddedBrokerOptions
-        {
-            Port = request.Port,
-            IndexedTopics = isLarge ? [$"{request.Mqtt.Prefix}/data/", $"{request.Mqtt.Prefix}/here/"] : null,
-        };
-        var broker = await EmbeddedBroker.StartAsync(options, loggers.CreateLogger<EmbeddedBroker>());
+        var broker = await EmbeddedBroker.StartAsync(new() { Port = request.Port }, loggers.CreateLogger<EmbeddedBroker>());
         output.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
-        if (isLarge && _workers.Count == plan.Workers.Count && request.Telemetry is null)
+        if (plan.Workers.Count > FewWorkers && _workers.Count == plan.Workers.Count && request.Telemetry is null)
         {
             output.WriteLine($"{_workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
         }

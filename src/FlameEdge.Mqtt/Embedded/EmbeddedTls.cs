@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using MQTTnet.Server;
 
-namespace FlameEdge.Mqtt;
+namespace FlameEdge.Mqtt.Embedded;
 
 /// <summary>
 /// The embedded broker's TLS listener. It presents a certificate and requires one of the same authority from every client. With a password

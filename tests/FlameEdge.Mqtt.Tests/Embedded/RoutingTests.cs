@@ -4,24 +4,20 @@ using MQTTnet;
 using MQTTnet.Formatter;
 using MQTTnet.Protocol;
 
-namespace FlameEdge.Mqtt.Tests;
+namespace FlameEdge.Mqtt.Tests.Embedded;
 
-/// <summary>The embedded broker delivers the same with its index of subscriptions as the server library does without it.</summary>
+/// <summary>The embedded broker finds the receivers of each message.</summary>
 [Trait("group", "broker")]
-public sealed class IndexedRoutesTests
+public sealed class RoutingTests
 {
     private const string Last = "last";
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(null)]
-    [InlineData("data/")]
-    public async Task A_client_gets_each_matching_message_once_and_in_order(string? indexed)
+    [Fact]
+    public async Task A_client_gets_each_matching_message_once_and_in_order()
     {
-        await using var broker = await EmbeddedBroker.StartAsync(
-            new EmbeddedBrokerOptions { IndexedTopics = indexed is null ? null : [indexed] }
-        );
+        await using var broker = await EmbeddedBroker.StartAsync(new());
         using var worker = await Reader.ConnectAsync(broker, "worker", isClean: true, "data/+/t_1", "data/+/t", "data/a/t_1");
         using var watcher = await Reader.ConnectAsync(broker, "watcher", isClean: true, "data/b/#", "data/c/+", "other");
         await worker.Client.UnsubscribeAsync("data/a/t_1", Token);
@@ -34,15 +30,11 @@ public sealed class IndexedRoutesTests
     }
 
     [Theory]
-    [InlineData(null, true, 0)]
-    [InlineData(null, false, 1)]
-    [InlineData("data/", true, 0)]
-    [InlineData("data/", false, 1)]
-    public async Task Subscriptions_outlast_a_connection_unless_the_next_one_is_clean(string? indexed, bool isClean, int messages)
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public async Task Subscriptions_outlast_a_connection_unless_the_next_one_is_clean(bool isClean, int messages)
     {
-        await using var broker = await EmbeddedBroker.StartAsync(
-            new EmbeddedBrokerOptions { IndexedTopics = indexed is null ? null : [indexed] }
-        );
+        await using var broker = await EmbeddedBroker.StartAsync(new());
         using var former = await Reader.ConnectAsync(broker, "worker", isClean: false, "data/+/t");
         using var next = await Reader.ConnectAsync(broker, "worker", isClean);
 

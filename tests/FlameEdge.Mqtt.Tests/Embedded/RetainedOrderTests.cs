@@ -3,44 +3,12 @@ using FlameEdge.Testing;
 using MQTTnet;
 using MQTTnet.Protocol;
 
-namespace FlameEdge.Mqtt.Tests;
+namespace FlameEdge.Mqtt.Tests.Embedded;
 
 /// <summary>The embedded broker loses no message that is retained while a client subscribes.</summary>
-public sealed class RetainedTurnTests
+public sealed class RetainedOrderTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
-
-    [Fact]
-    public void Packets_of_one_kind_share_a_turn_and_neither_kind_waits_for_ever()
-    {
-        var turns = new RetainedTurns();
-        RetainedTurns.Turn[] packets = [turns.Join(true), turns.Join(true), turns.Join(false), turns.Join(true), turns.Join(false)];
-        Assert.Equal([true, true, false, false, false], Begun());
-
-        turns.Leave(packets[0]);
-        Assert.Equal([true, true, false, false, false], Begun());
-
-        turns.Leave(packets[1]);
-        Assert.Equal([true, true, true, false, true], Begun());
-
-        turns.Leave(packets[2]);
-        turns.Leave(packets[4]);
-        Assert.True(packets[3].Begun.Task.IsCompleted);
-
-        IEnumerable<bool> Begun() => packets.Select(static turn => turn.Begun.Task.IsCompleted);
-    }
-
-    [Fact]
-    public void A_packet_that_leaves_before_its_turn_holds_up_no_other()
-    {
-        var turns = new RetainedTurns();
-        RetainedTurns.Turn[] packets = [turns.Join(true), turns.Join(false), turns.Join(true)];
-
-        turns.Leave(packets[1]);
-        turns.Leave(packets[0]);
-
-        Assert.True(packets[2].Begun.Task.IsCompleted);
-    }
 
     [Fact]
     [Trait("group", "broker")]
@@ -53,7 +21,7 @@ public sealed class RetainedTurnTests
         subscriber.ApplicationMessageReceivedAsync += received =>
             Task.FromResult(last[received.ApplicationMessage.Topic] = received.ApplicationMessage.ConvertPayloadToString());
 
-        // The broker compares each filter with each retained message, so many of both make a subscription last.
+        // Many filters and many retained messages make a subscription last.
         await Task.WhenAll(Enumerable.Range(0, 500).Select(at => RetainAsync(publisher, $"other/{at}", "any")));
         for (var round = 0; round < 30; round++)
         {

@@ -3,7 +3,7 @@ using System.Text;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Mqtt;
+namespace FlameEdge.Mqtt.Embedded;
 
 /// <summary>The passwords of the embedded broker's users, from its options and from its file. Thread-safe.</summary>
 internal sealed class EmbeddedPasswords(EmbeddedBrokerOptions options)
