@@ -46,7 +46,9 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
         {
             Mqtt = mqtt,
             Sensors = request.Sensors ?? known?.SensorBroker,
-            Name = known?.Name ?? request.Name,
+
+            // The settings of a known agent have its name, and watch may replace a name that it has chosen.
+            Name = known is null ? request.Name ?? stored.Name : null,
             Page = page with { Port = port == 0 ? opened : port },
         };
     }
@@ -101,12 +103,8 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
             await using var session = await Gateway.VisitAsync(mqtt, time, cancellationToken);
             if (known is null)
             {
-                var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-                var name = GatewayName.Choose(
-                    request.Name,
-                    Environment.MachineName,
-                    fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
-                );
+                await (request.Name is { } given ? GatewayName.RequireFreeAsync(given, session, cancellationToken) : Task.CompletedTask);
+                var name = GatewayName.First(request.Name, Environment.MachineName, mqtt).Text;
                 await using var search = await SensorSearch.StartAsync(
                     mqtt,
                     request.Sensors,

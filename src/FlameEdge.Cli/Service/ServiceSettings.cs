@@ -25,6 +25,9 @@ internal sealed class ServiceSettings(string folder)
     /// <summary>The stored port of the page; null before the first installation.</summary>
     public int? Port => int.TryParse(ValueOf("--port"), CultureInfo.InvariantCulture, out var port) ? port : null;
 
+    /// <summary>The stored name for the first start; null for none.</summary>
+    public string? Name => ValueOf("--name");
+
     public bool HasWebhook => ValueOf("--notify-file") is not null;
 
     /// <summary>The stored broker and login.</summary>
@@ -61,7 +64,7 @@ internal sealed class ServiceSettings(string folder)
             client[setting.Key] = setting.IsFile ? Copy(setting.Option, text, next) : text;
         }
 
-        Set("--name", request.Name ?? ValueOf("--name"));
+        Set("--name", request.Name);
         Set("--listen", $"{Math.Ceiling(request.Listen.TotalSeconds)}s");
         SetSensors(request.Sensors, next);
         SetPage(request.Page, next);

@@ -15,7 +15,7 @@ internal sealed class FoundSensors(
     WatchRequest request,
     SearchFile kept,
     GatewayFile file,
-    string agent,
+    GatewayName agent,
     WatchScreen screen,
     TimeProvider time
 ) : IAsyncDisposable
@@ -28,7 +28,6 @@ internal sealed class FoundSensors(
     // The search and the page both change the settings.
     private readonly Lock _gate = new();
     private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
-    private string _agent = agent;
     private volatile SensorSearch? _search;
     private volatile Action<AgentConfiguration>? _changed;
 
@@ -36,28 +35,17 @@ internal sealed class FoundSensors(
     public IReadOnlyList<TopicMessage> Latest() => _search?.Survey.Latest() ?? [];
 
     /// <summary>Listens, shows the sensors found, and adds them to the settings. A new file is written only after listening.</summary>
-    /// <param name="chooseName">Gives the name for a new file. Another gateway may have taken the first choice during the search.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
-    public async Task ListenAsync(Func<CancellationToken, Task<string>> chooseName, CancellationToken cancellationToken)
+    public async Task ListenAsync(CancellationToken cancellationToken)
     {
         var search = await CollectAsync(cancellationToken);
-
-        // A search tells its own devices from those of other agents by the name, so another name needs a new search.
-        while (!file.Exists && await chooseName(cancellationToken) is var name && name != _agent)
-        {
-            screen.Line($"Another gateway has taken the name {_agent}, so the search begins again.");
-            _agent = name;
-            _search = null;
-            await search.DisposeAsync();
-            search = await CollectAsync(cancellationToken);
-        }
-
         var proposal = search.Propose(file.Exists ? kept.Reserve(file.ReadJson()) : null, kept.Earlier);
         screen.Write(output => ProposalText.Write(proposal, request.Listen, output));
         _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
         {
-            file.Create(_agent, request.Sensors);
+            file.Create(agent.Text, request.Sensors);
+            file.SetName(agent);
         }
 
         Describe(proposal).ForEach(screen.Line);
@@ -77,7 +65,14 @@ internal sealed class FoundSensors(
             {
                 if (_search is null)
                 {
-                    _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
+                    _search = await SensorSearch.StartAsync(
+                        request.Mqtt,
+                        request.Sensors,
+                        kept.Filters,
+                        agent.Text,
+                        time,
+                        cancellationToken
+                    );
                     _search.AllowRebirths(request.Rebirth);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }
@@ -121,7 +116,7 @@ internal sealed class FoundSensors(
                 screen.News($"{dataset}: a person has {(asked.IsWatched ? "added" : "left out")} {name}");
             }
 
-            return choice.List(_agent);
+            return choice.List(agent.Text);
         }
     }
 
@@ -130,7 +125,7 @@ internal sealed class FoundSensors(
 
     private async Task<SensorSearch> CollectAsync(CancellationToken cancellationToken)
     {
-        var search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, _agent, time, cancellationToken);
+        var search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, agent.Text, time, cancellationToken);
         _search = search;
         search.AllowRebirths(request.Rebirth);
         screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");

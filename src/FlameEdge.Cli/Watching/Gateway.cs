@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>
-/// Runs the other parts of <c>watch</c> beside the agent: the controller, and the lines about the agent's devices.
+/// Runs the other parts of <c>watch</c> beside the agent: the controller, the lines about the agent's devices, and the name's guard.
 /// </summary>
 /// <param name="folder">The folder with the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
@@ -30,9 +30,9 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WebhookSetti
             s_timeout
         );
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Runs until cancelled, or until the gateway must give up its name.</summary>
     /// <param name="state">The agent's state folder.</param>
-    public async Task RunAsync(AgentId agent, string state, CancellationToken cancellationToken)
+    public async Task RunAsync(AgentId agent, string state, NameGuard guard, CancellationToken cancellationToken)
     {
         // The agent logs why the broker is unreachable.
         var connecting = Retry.While<ChannelException>(static _ => true, s_pause, time);
@@ -41,7 +41,8 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WebhookSetti
         await TaskGroup.RunAsync(
             cancellationToken,
             token => new ControllerKeeper(folder, mqtt, screen, time) { Webhook = webhook }.RunAsync(session, jobs, token),
-            token => ReportAsync(session, agent, token)
+            token => ReportAsync(session, agent, token),
+            token => guard.RunAsync(session.Session, token)
         );
     }
 

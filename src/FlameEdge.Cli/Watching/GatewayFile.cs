@@ -74,6 +74,16 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         SetState(OwnState);
     }
 
+    /// <summary>Writes the agent's name, and notes if <c>watch</c> has chosen it.</summary>
+    public void SetName(GatewayName name)
+    {
+        Change(settings => settings["name"] = name.Text);
+        if (name.IsChosen)
+        {
+            Files.Write(folder.ChosenNameFile, Encoding.UTF8.GetBytes(name.Text));
+        }
+    }
+
     /// <summary>Replaces the address of the sensors' broker and the whole login. Its other keys stay.</summary>
     public void SetSensorBroker(MqttOptions sensors) => Change(settings => SetSensorBroker(settings, sensors));
 

@@ -10,7 +10,7 @@ internal sealed class WatchArguments
 {
     private readonly Option<string?> _name = new("--name")
     {
-        Description = "the agent's name at the first start; by default the machine's",
+        Description = "the agent's name at the first start; by default the machine's, with four random digits",
         HelpName = "NAME",
     };
     private readonly Option<bool> _again = new("--again") { Description = "listen again, and add new devices to the settings" };

@@ -19,10 +19,9 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="parts">The program's engines and roles.</param>
 internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchScreen screen, TimeProvider time)
 {
-    private readonly string _machine = GatewayName.OfThisMachine();
     private readonly TaskCompletionSource _pageDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly FieldReplies _fields = new(request.Folder, screen, time);
-    private string _name = string.Empty;
+    private GatewayName _name = new(string.Empty, IsChosen: false);
 
     /// <summary>Runs until cancelled.</summary>
     /// <exception cref="TopologyException">The settings have a mistake.</exception>
@@ -37,7 +36,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             throw new TopologyException("there is no webhook for these options yet; add --notify or --notify-file");
         }
 
-        _name = known is null ? GatewayName.Choose(request.Name, _machine, new Dictionary<string, bool>()) : SameName(known, file);
+        _name = known is null ? GatewayName.First(request.Name, GatewayName.Machine, request.Mqtt) : SameName(known, file);
 
         if (request.Waits)
         {
@@ -60,7 +59,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
                 file.SetSensorBroker(sensors);
             }
 
-            await RunAsync(file, known is null ? null : file.Read().Settings, held, cancellationToken);
+            await RunAsync(file, held, cancellationToken);
         }
         finally
         {
@@ -68,10 +67,42 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
     }
 
-    private async Task RunAsync(GatewayFile file, AgentSettings? known, FolderLock held, CancellationToken cancellationToken)
+    // After a change of name, everything starts again.
+    private async Task RunAsync(GatewayFile file, FolderLock held, CancellationToken cancellationToken)
+    {
+        var guard = new NameGuard(_name, time);
+        await RunAsync(file, file.Exists ? file.Read().Settings : null, held, guard, cancellationToken);
+        if (guard.MustYield)
+        {
+            var next = new WatchCommand(parts, request with { Page = request.Page with { HasNewKey = true } }, screen, time)
+            {
+                _name = Rename(file),
+            };
+            await next.RunAsync(file, held, cancellationToken);
+        }
+    }
+
+    private GatewayName Rename(GatewayFile file)
+    {
+        // An agent sets its state aside if both its name and its machine are new. This one keeps what it knows of its devices.
+        AgentFolder.Adopt(file.Read().Settings);
+        var next = GatewayName.Draw(GatewayName.Machine);
+        DurableFile.TryDelete(request.Folder.PageSecret);
+        file.SetName(next);
+        screen.Warn($"another running gateway has the name {_name.Text}, so this one is {next.Text} from here on. Its page has a new key");
+        return next;
+    }
+
+    private async Task RunAsync(
+        GatewayFile file,
+        AgentSettings? known,
+        FolderLock held,
+        NameGuard guard,
+        CancellationToken cancellationToken
+    )
     {
         var systemd = SystemdReporter.OfEnvironment();
-        var status = new WatchStatus(request.Folder, systemd, time);
+        var status = new WatchStatus(request.Folder, systemd, time) { IsRestarting = () => guard.MustYield };
         if (request.Waits)
         {
             PrivateFiles.KeepFolder(known?.State ?? request.Folder.State, known?.DataFolder);
@@ -83,7 +114,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         {
             await TaskGroup.RunAsync(
                 cancellationToken,
-                token => WatchAsync(file, known, held, status, token),
+                token => WatchAsync(file, known, held, guard, status, token),
                 token => ServeAsync(status, request.Notify.PageUrl ?? known?.PageUrl, token),
                 token => file.Files.RunAsync(time, token),
                 _fields.RunAsync
@@ -106,7 +137,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
                 PeopleFile = request.Page.PeopleFile ?? request.Folder.People,
                 WatchFolder = Path.GetFullPath(request.Folder.Root),
             },
-            WithUser(_name),
+            WithUser(),
             screen,
             status,
             cancellationToken
@@ -117,14 +148,22 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         GatewayFile file,
         AgentSettings? known,
         FolderLock held,
+        NameGuard guard,
         WatchStatus status,
         CancellationToken cancellationToken
     )
     {
         var waiting = request.Waits ? BrokerWait.Of(screen, status, time) : ResiliencePipeline.Empty;
-        if (known is null)
+        var mqtt = WithUser();
+        if (known is null && request.Name is not null)
         {
-            await status.DuringAsync(waiting.ExecuteAsync(ChooseNameAsync, cancellationToken).AsTask());
+            await status.DuringAsync(waiting.ExecuteAsync(RequireFreeNameAsync, cancellationToken).AsTask());
+        }
+
+        await (known is not null && _name.IsChosen ? guard.CheckAsync(mqtt, cancellationToken) : Task.CompletedTask);
+        if (guard.MustYield)
+        {
+            return;
         }
 
         if (known is not null && request.Rebirth is { } isAllowed)
@@ -132,7 +171,6 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             file.Change(settings => RebirthKey.Set(RebirthKey.DatasetsOf(settings), isAllowed));
         }
 
-        var mqtt = WithUser(_name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
         var search = SearchOf(isSearching, file.Exists);
         if (file.Exists)
@@ -151,7 +189,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         if (isSearching && finds is not null)
         {
             status.Status("listening for sensors");
-            var listening = waiting.ExecuteAsync(token => new(finds.ListenAsync(ChooseNameAgainAsync, token)), cancellationToken);
+            var listening = waiting.ExecuteAsync(token => new(finds.ListenAsync(token)), cancellationToken);
             await status.DuringAsync(listening.AsTask());
         }
 
@@ -161,7 +199,9 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
 
         screen.Line(
-            isSearching ? $"Settings: {file.Path}. The agent's name is {_name}." : GoesOn(file.Read().Settings, file, finds is not null)
+            isSearching
+                ? $"Settings: {file.Path}. The agent's name is {_name.Text}."
+                : GoesOn(file.Read().Settings, file, finds is not null)
         );
         var notify = new WatchNotify(request.Folder, file, screen, time);
         await status.DuringAsync(notify.KeepAsync(request.Notify, cancellationToken));
@@ -177,7 +217,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         await TaskGroup.RunAsync(
             cancellationToken,
             agent.RunAsync,
-            token => gateway.RunAsync(new(_name), state, token),
+            token => gateway.RunAsync(new(_name.Text), state, guard, token),
             token => finds?.AddNewSendersAsync(Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
         );
 
@@ -222,54 +262,31 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
     private static IEnumerable<string> WatchedIn(AgentSettings settings) =>
         settings.Telemetry.Sources.Where(static source => !new TopicScope(source).IsEmpty).Select(static source => source.Name);
 
-    private string SameName(AgentSettings known, GatewayFile file) =>
-        request.Name is null || request.Name == known.Name
-            ? known.Name
-            : throw new TopologyException(
-                $"--name {request.Name}: {file.Path} belongs to the agent '{known.Name}'; leave --name out, or start in another folder"
-            );
+    private GatewayName SameName(AgentSettings known, GatewayFile file) =>
+        request.Name is null ? GatewayName.Stored(known.Name, request.Folder, file.Files, request.Mqtt)
+        : request.Name == known.Name ? new(known.Name, IsChosen: false)
+        : throw new TopologyException(
+            $"--name {request.Name}: {file.Path} belongs to the agent '{known.Name}'; leave --name out, or start in another folder"
+        );
 
-    private async ValueTask ChooseNameAsync(CancellationToken cancellationToken)
+    private async ValueTask RequireFreeNameAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await using var session = await Gateway.VisitAsync(WithUser(_name), time, cancellationToken);
-            var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-            _name = GatewayName.Choose(
-                request.Name,
-                _machine,
-                fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
-            );
+            await using var session = await Gateway.VisitAsync(WithUser(), time, cancellationToken);
+            await GatewayName.RequireFreeAsync(_name.Text, session, cancellationToken);
         }
-        catch (ChannelException error) when (request is { Sensors: not null, Name: not null } && BrokerWait.IsMissing(error))
+        catch (ChannelException error) when (request.Sensors is not null && BrokerWait.IsMissing(error))
         {
-            screen.Warn($"watch starts without the fleet, and cannot check that the name {_name} is free: {error.Message}");
+            screen.Warn($"watch starts without the fleet, and cannot check that the name {_name.Text} is free: {error.Message}");
         }
-    }
-
-    // A name that the user gave, or that is the login, cannot change.
-    private async Task<string> ChooseNameAgainAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            if (request is { Name: null, Mqtt: { User: not null } or { PasswordFile: null } })
-            {
-                await ChooseNameAsync(cancellationToken);
-            }
-        }
-        catch (ChannelException error)
-        {
-            screen.Warn($"watch cannot check that the name {_name} is still free: {error.Message}");
-        }
-
-        return _name;
     }
 
     // Agent, page and controller share one login. Without a user each would log in under its own name.
-    private MqttOptions WithUser(string name)
+    private MqttOptions WithUser()
     {
         var mqtt = request.Mqtt.Copy();
-        mqtt.User ??= mqtt.PasswordFile is null ? null : name;
+        mqtt.User ??= mqtt.PasswordFile is null ? null : _name.Text;
         return mqtt;
     }
 }

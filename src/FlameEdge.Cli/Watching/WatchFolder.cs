@@ -32,6 +32,9 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The file with the path of the state that <c>watch</c> itself has written into the settings.</summary>
     public string StatePathFile => Path.Combine(Root, "state-path");
 
+    /// <summary>The file with the name that <c>watch</c> itself has written into the settings.</summary>
+    public string ChosenNameFile => Path.Combine(Root, "chosen-name");
+
     /// <summary>See <see cref="WatchStatus"/>.</summary>
     public string StatusFile => Path.Combine(Root, "status");
 

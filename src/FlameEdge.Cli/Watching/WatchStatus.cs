@@ -19,6 +19,9 @@ internal sealed class WatchStatus(WatchFolder folder, SystemdReporter systemd, T
     private string? _page;
     private bool _isReady;
 
+    /// <summary>True while the agent stops only to start again. systemd would end a service that reports its stop.</summary>
+    public Func<bool> IsRestarting { get; init; } = static () => false;
+
     public TimeSpan? Watchdog => systemd.Watchdog ?? s_staleAfter;
 
     /// <summary>The status of a running <c>watch</c>, and its page if that runs. Null if it has stopped or hangs.</summary>
@@ -67,6 +70,11 @@ internal sealed class WatchStatus(WatchFolder folder, SystemdReporter systemd, T
 
     public void Stopping()
     {
+        if (IsRestarting())
+        {
+            return;
+        }
+
         systemd.Stopping();
         lock (_gate)
         {

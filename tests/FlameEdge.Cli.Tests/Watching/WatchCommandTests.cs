@@ -82,8 +82,74 @@ public sealed class WatchCommandTests : IDisposable
         await UntilListedAsync("oven-1", beside.Path);
         late.Signal("CONT");
 
-        Assert.EndsWith("-2.", await late.SaidAsync("The agent's name is "), StringComparison.Ordinal);
+        Assert.NotEqual(await NameOfAsync(early), await NameOfAsync(late));
         Assert.Contains("oven-1 (watched by", await late.SaidAsync("Left out"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_copy_of_a_folder_gets_its_own_name_and_key_only_while_the_original_runs()
+    {
+        using var copy = new TemporaryFolder();
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var session = await Gateway.VisitAsync(new() { Broker = broker.Uri }, TimeProvider.System, CancellationToken.None);
+        await using var sensors = new BackgroundLoop(token => SendAsync(session, token));
+        await using var first = Start($"watch --listen 2s --port 0 --broker {broker.Uri.OriginalString}");
+        var name = await NameOfAsync(first);
+        await first.SaidAsync("Page: ");
+        await UntilListedAsync("oven-1");
+        first.Signal("KILL");
+        await Outcome.OfAsync(first);
+        await using var copying = RunningProgram.Start("/bin/cp", ["-aT", _folder.Path, copy.Path]);
+        await Outcome.OfAsync(copying);
+        await File.WriteAllTextAsync(copy["flame-edge/state/agent.owner"], $"{name}\nanother machine");
+
+        await using var original = Start("watch --port 0");
+        await original.SaidAsync($"{name} goes on with oven");
+        await original.SaidAsync("The controller runs here.");
+        await using var second = Start("watch --port 0", copy.Path);
+        var renamed = (await second.SaidAsync(" goes on with oven")).Split(' ')[0];
+        await second.SaidAsync("Page: ");
+        await Eventually.HoldsAsync(async () =>
+            (await FleetReading.ReadAsync(session, CancellationToken.None)).Count(static one => one.IsUp) == 2
+        );
+        var agents = await FleetReading.ReadAsync(session, CancellationToken.None);
+
+        Assert.Equal(new[] { name, renamed }.Order(), agents.Select(static one => one.Birth.Agent).Order());
+        Assert.All(agents, static one => Assert.Null(one.State?.Reason));
+        Assert.Equal(renamed, await File.ReadAllTextAsync(copy["flame-edge/chosen-name"]));
+        Assert.False(Directory.Exists(copy["flame-edge/state/former"]));
+        Assert.NotEqual(
+            await File.ReadAllBytesAsync(_folder["flame-edge/page-secret"]),
+            await File.ReadAllBytesAsync(copy["flame-edge/page-secret"])
+        );
+
+        // A gateway with a given name comes later still, and the running one makes room for it.
+        original.Signal("TERM");
+        await Outcome.OfAsync(original);
+        await File.WriteAllTextAsync(
+            _folder["flame-edge/agent.json"],
+            (await File.ReadAllTextAsync(_folder["flame-edge/agent.json"])).Replace(name, renamed, StringComparison.Ordinal)
+        );
+        await using var named = Start("watch --port 0");
+        await named.SaidAsync($"{renamed} goes on with oven");
+        await Eventually.HoldsAsync(async () =>
+            await File.ReadAllTextAsync(copy["flame-edge/chosen-name"]) is var last
+            && last != renamed
+            && (await FleetReading.ReadAsync(session, CancellationToken.None)).Any(one => one.IsUp && one.Birth.Agent == last)
+        );
+    }
+
+    [Fact]
+    public async Task The_name_of_a_running_agent_is_refused()
+    {
+        using var beside = new TemporaryFolder();
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var first = Start($"watch --name gw-1 --listen 1s --port 0 --broker {broker.Uri.OriginalString}");
+        await first.SaidAsync("The controller runs here.");
+
+        await using var second = Start($"watch --name gw-1 --port 0 --broker {broker.Uri.OriginalString}", beside.Path);
+
+        (await Outcome.OfAsync(second)).IsRefusal(ExitCode.BadJob, "runs already");
     }
 
     [Theory]
@@ -108,6 +174,9 @@ public sealed class WatchCommandTests : IDisposable
         outcome.IsRefusal(ExitCode.BadJob, named);
         Assert.DoesNotContain("secret", outcome.Error, StringComparison.Ordinal);
     }
+
+    private static async Task<string> NameOfAsync(RunningProgram watch) =>
+        (await watch.SaidAsync("The agent's name is ")).Split(' ')[^1].TrimEnd('.');
 
     private RunningProgram Start(string arguments, string? folder = null) =>
         RunningProgram.Start(

@@ -16,6 +16,10 @@ internal static class AgentFolder
     /// <exception cref="StateException">Another process holds it, or this user may not write it.</exception>
     public static FolderLock Lock(string state) => FolderLock.TakeOnAnyDisk(Path.GetFullPath(OwnIn(state)));
 
+    /// <summary>Claims the locked folder for this machine, so that it stays the agent's own under a new name.</summary>
+    /// <exception cref="StateException">This user may not write the folder.</exception>
+    public static void Adopt(AgentSettings settings) => StateOwner.Claim(settings.State, settings.Name, StateOwner.Machine());
+
     /// <summary>Restricts the locked folder to its owner, claims it for this agent, and removes what a crash has left.</summary>
     /// <param name="warn">Receives a line if the folder was copied from another agent.</param>
     /// <exception cref="StateException">This user may not write the folder.</exception>
