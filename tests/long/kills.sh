@@ -79,6 +79,19 @@ fleet_kills() {
   return "$code"
 }
 
+# ./test long leak-kills [--leaks N] [--faults N] [--seed S]
+# Sensors send N leaks with QoS 1 (1,000 by default) during cuts, restarts and kills of the agent (200 by default). Takes half an hour.
+# Fails unless each leak is in the journal once and reaches the webhook, within 3 s of the line's return after a cut of 2 s.
+leak_kills() {
+  local leaks=1000 faults=200 seed=1
+  read_options '--leaks --faults --seed' '' "$@"
+  require mosquitto
+  use_native_agent
+  build tests/FlameEdge.Scenarios
+  FLAMEEDGE_LEAKS=$leaks FLAMEEDGE_LEAK_FAULTS=$faults FLAMEEDGE_SEED=$seed \
+    run_explicit Scenarios -trait long=leak-kills -showLiveOutput
+}
+
 # ./test long cluster-faults [--times N] [--rabbitmq FOLDER]
 # Kills and silences each node of NATS N times (3 by default; a minute each), and kills them in a secured fleet.
 # FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. Writes artifacts/reports/clusters.md.

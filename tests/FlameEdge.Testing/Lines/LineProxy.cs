@@ -34,6 +34,9 @@ public sealed class LineProxy : IAsyncDisposable
     /// <summary>The clock on which bytes take their time.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Receives each packet that the broker sends over the line.</summary>
+    public Action<byte[]>? Sent { get; init; }
+
     /// <summary>The longest time for which the broker has waited for a client's next packet.</summary>
     public TimeSpan LongestSilence => Cables().Max(static cable => cable.LongestSilence);
 
@@ -100,6 +103,7 @@ public sealed class LineProxy : IAsyncDisposable
     internal byte[]? Pass(byte[] packet)
     {
         Interlocked.Increment(ref _counts[packet[0] >> 4]);
+        Sent?.Invoke(packet);
         foreach (var rule in _rules)
         {
             if (rule.Apply(packet) is not { } changed)
