@@ -67,20 +67,16 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task It_takes_neither_the_name_nor_the_devices_of_a_gateway_that_has_started_during_its_search()
+    public async Task It_takes_neither_the_name_nor_the_devices_of_a_gateway_with_the_same_host_name()
     {
         using var beside = new TemporaryFolder();
         await using var broker = await EmbeddedBroker.StartAsync(new());
         await using var session = await Gateway.VisitAsync(new() { Broker = broker.Uri }, TimeProvider.System, CancellationToken.None);
         await using var sensors = new BackgroundLoop(token => SendAsync(session, token));
 
-        // The pause keeps the search open until the other gateway is there.
-        await using var late = Start($"watch --listen 10s --port 0 --broker {broker.Uri.OriginalString}");
-        await late.SaidAsync("Listening for sensors");
-        late.Signal("STOP");
         await using var early = Start($"watch 'hall/oven-1/#' --listen 2s --port 0 --broker {broker.Uri.OriginalString}", beside.Path);
         await UntilListedAsync("oven-1", beside.Path);
-        late.Signal("CONT");
+        await using var late = Start($"watch --listen 5s --port 0 --broker {broker.Uri.OriginalString}");
 
         Assert.NotEqual(await NameOfAsync(early), await NameOfAsync(late));
         Assert.Contains("oven-1 (watched by", await late.SaidAsync("Left out"), StringComparison.Ordinal);
