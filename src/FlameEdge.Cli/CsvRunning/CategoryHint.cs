@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using FlameEdge.Choosing;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
 using FlameEdge.Running;

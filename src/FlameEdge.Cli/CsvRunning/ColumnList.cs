@@ -1,3 +1,4 @@
+using FlameEdge.Choosing;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;

@@ -1,3 +1,4 @@
+using FlameEdge.Choosing;
 using FlameEdge.Cli.CsvRunning.Forecasts;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.CsvRunning.Sites;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Choosing;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.CsvRunning;

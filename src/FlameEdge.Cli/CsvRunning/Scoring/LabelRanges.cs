@@ -1,3 +1,5 @@
+using FlameEdge.Choosing;
+
 namespace FlameEdge.Cli.CsvRunning.Scoring;
 
 /// <summary>Finds a measured label whose last values in each file are new, as those of wear or of remaining life are.</summary>

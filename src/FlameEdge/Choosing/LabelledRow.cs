@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Cli.CsvRunning.Scoring;
+namespace FlameEdge.Choosing;
 
 /// <summary>A row of a file that has a label.</summary>
 /// <param name="Row">Its place in the file.</param>
