@@ -14,7 +14,10 @@ internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, Cho
     // The first week of a file has no history, and the last fifth is held back.
     private const int DaysForHistory = 28;
 
-    // A model with a history may be so much worse for rows that lack it.
+    // A history that lowers the error by this share is always taken.
+    private const double ClearGain = 0.1;
+
+    // For a smaller gain, a model with a history may be so much worse for rows that lack it.
     private const double MostLoss = 0.05;
 
     /// <summary>The job with the chosen inputs.</summary>
@@ -71,9 +74,12 @@ internal sealed class InputChoice(GivenSettings settings, KindCatalog kinds, Cho
     private CsvJob WithHistory(CsvJob job, double plain, (double Error, double WithoutHistory) tried)
     {
         var gains = tried.Error < plain;
-        if (gains && tried.WithoutHistory <= (1 + MostLoss) * plain)
+        if (tried.Error <= (1 - ClearGain) * plain || (gains && tried.WithoutHistory <= (1 + MostLoss) * plain))
         {
-            decisions.Add($"It gets the values of yesterday and last week where a row has them: {Compared(tried.Error, plain)}.");
+            decisions.Add(
+                $"It gets the values of yesterday and last week where a row has them: {Compared(tried.Error, plain)}. "
+                    + $"To learn without them, add {Option("history=none")}"
+            );
             return job with { HasHistory = true };
         }
 
