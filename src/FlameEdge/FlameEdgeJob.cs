@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using FlameEdge.Choosing;
 using FlameEdge.Diagnostics;
 using FlameEdge.FromCode;
 using FlameEdge.Rounds;
@@ -56,27 +57,34 @@ public static class FlameEdgeJob
     }
 
     /// <summary>
-    /// Creates a job that learns to predict a column of CSV files. Each file holds the rows of one trainer, which does not share them. A
-    /// fifth of the rows is held out to test the model.
+    /// Creates a job that learns to predict a column of CSV files with boosted trees. Each file holds the rows of one trainer, which does
+    /// not share them. A fifth of the rows is held out to test the model.
     /// </summary>
+    /// <remarks>When the job runs, it chooses the columns of texts to learn from, as <c>flame-edge run --label</c> does.</remarks>
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
-    /// <param name="rounds">How often the trainers' models are combined.</param>
+    /// <param name="rounds">The rounds of a linear model, which is then learned in place of trees; null for trees.</param>
     /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
-    public static JobSpec FromCsv(IEnumerable<string> files, string label, int rounds = 20, string? encoding = null)
+    public static JobSpec FromCsv(IEnumerable<string> files, string label, int? rounds = null, string? encoding = null)
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
-        ArgumentOutOfRangeException.ThrowIfLessThan(rounds, 1);
-        return new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds }.Read(encoding);
+        ArgumentOutOfRangeException.ThrowIfLessThan(rounds ?? 1, 1, nameof(rounds));
+        var linear = new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds ?? CsvJob.NetworkRounds };
+        return rounds is null
+            ? (OpenJob.Of(linear with { Model = new() { Kind = ModelSpec.TreesKind } }, encoding) with { Former = linear }).Job
+            : (OpenJob.Of(linear, encoding) with { ChoosesTraining = false }).Job;
     }
 
     /// <summary>
     /// Creates a job that learns to predict a column of CSV files with a model of your choice. Each file holds the rows of one trainer.
     /// </summary>
-    /// <remarks>A fifth of the rows is held out to test the model. Trees need no settings; a network learns for 20 rounds.</remarks>
+    /// <remarks>
+    /// A fifth of the rows is held out to test the model. Trees need no settings. A network learns for 20 rounds, or for up to 200 rounds
+    /// of one step if a file lacks a class.
+    /// </remarks>
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="model">The model to learn. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
@@ -89,7 +97,7 @@ public static class FlameEdgeJob
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentNullException.ThrowIfNull(model);
-        return new CsvJob(PathsOf(files), label, model).Read(encoding);
+        return OpenJob.Of(new(PathsOf(files), label, model), encoding).Job;
     }
 
     /// <summary>Creates a job that learns to predict a column of rows that your code gives.</summary>
@@ -100,7 +108,7 @@ public static class FlameEdgeJob
     /// </typeparam>
     /// <param name="rows">The rows. Each run of the job enumerates them once, on the thread pool.</param>
     /// <param name="label">The column to predict.</param>
-    /// <param name="options">The model and the columns; null to learn classes with trees, from all columns of numbers.</param>
+    /// <param name="options">The model and the columns; null to learn classes with trees, from the columns that are found.</param>
     /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>.</returns>
     /// <exception cref="ArgumentException">A key of <see cref="RowsOptions.Settings"/> is not one for columns.</exception>
     /// <exception cref="TopologyException">The options do not make a valid job.</exception>
@@ -120,7 +128,7 @@ public static class FlameEdgeJob
     /// The rows of each trainer, by a name of 1 to 36 characters of a-z, 0-9 and dashes. They are enumerated one after the other.
     /// </param>
     /// <param name="label">The column to predict.</param>
-    /// <param name="options">The model and the columns; null to learn classes with trees, from all columns of numbers.</param>
+    /// <param name="options">The model and the columns; null to learn classes with trees, from the columns that are found.</param>
     public static JobSpec FromRows<[DynamicallyAccessedMembers(RecordRows.Members)] TRow>(
         IReadOnlyDictionary<string, IAsyncEnumerable<TRow>> trainers,
         string label,

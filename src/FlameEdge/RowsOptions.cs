@@ -2,13 +2,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge;
 
-/// <summary>What the columns of rows from your code mean. By default each column of numbers or yes/no values is learned from.</summary>
+/// <summary>What the columns of rows from your code mean. By default a model learns from numbers, yes/no values and enums.</summary>
 public class RowsOptions
 {
-    /// <summary>The columns of numbers to learn from. If this and <see cref="Categories"/> are empty, the columns are found.</summary>
+    /// <summary>The columns of numbers to learn from. If this is empty, the columns are found.</summary>
     public IList<string> Features { get; } = [];
 
-    /// <summary>The columns of texts or enums to learn from. If you name any, also name the numbers in <see cref="Features"/>.</summary>
+    /// <summary>The columns of texts or enums to learn from. If this and <see cref="Features"/> are empty, they are found.</summary>
     public IList<string> Categories { get; } = [];
 
     /// <summary>Columns that are not learned from, such as an id. Use it only if the columns are found.</summary>

@@ -15,16 +15,20 @@ public sealed class FromCsvTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Without_a_model_the_job_is_that_of_the_released_versions() =>
+    public void Without_a_model_the_job_learns_trees() =>
+        AssertSame(FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"), "}]\nmodel: { kind: trees }");
+
+    [Fact]
+    public void With_rounds_the_job_is_that_of_the_released_versions() =>
         AssertSame(
-            FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"),
+            FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", rounds: 20),
             Network + "model: { kind: softmax }\ntraining: { learningRate: 0.5, epochs: 2 }"
         );
 
     [Fact]
     public void The_encoding_reaches_each_dataset_and_is_no_part_of_the_fingerprint()
     {
-        var job = FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", encoding: "windows-1252");
+        var job = FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", 20, "windows-1252");
 
         Assert.Equal(["windows-1252", "windows-1252"], job.Datasets.Values.Select(dataset => dataset.Source?.Csv.Encoding));
         AssertSame(job, Network + "model: { kind: softmax }\ntraining: { learningRate: 0.5, epochs: 2 }");

@@ -16,8 +16,8 @@ internal sealed class CodeRows(string name, Func<CancellationToken, IAsyncEnumer
     /// <summary>The members of the program's record type that cannot be columns.</summary>
     public IReadOnlyList<string> LeftOut { get; init; } = [];
 
-    /// <summary>The enums of that type, which are learned from only if the program names them.</summary>
-    public IReadOnlyList<string> UnusedEnums { get; init; } = [];
+    /// <summary>The enums of that type that the program does not mention. A job that names the dataset learns from them.</summary>
+    public IReadOnlyList<string> Enums { get; init; } = [];
 
     /// <summary>Starts one reading of all rows.</summary>
     public IAsyncEnumerable<IReadOnlyDictionary<string, object?>> ReadAsync(CancellationToken cancellationToken) => read(cancellationToken);

@@ -110,11 +110,19 @@ public sealed record DatasetSpec
             Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled.For(kind))] },
         };
 
+    /// <summary>Returns a copy that also learns from these columns of texts.</summary>
+    internal DatasetSpec WithCategories(IReadOnlyList<string> columns) =>
+        this with
+        {
+            Source = Source is null ? null : Source with { Categories = columns },
+            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled with { Categories = columns })] },
+        };
+
     /// <summary>Returns this dataset of an agent or a program with the settings of a job that only names it.</summary>
     /// <param name="asked">The job's dataset.</param>
     /// <param name="standardize">The job's standardization, which is used if it asks for one.</param>
     internal DatasetSpec As(DatasetSpec asked, StandardizeSpec standardize) =>
-        For(asked.Predicts) with
+        WithEnums(hasFixedInputs: asked.ModelInputs is not null || standardize.Kind == "given").For(asked.Predicts) with
         {
             Standardize = standardize.Kind == "none" ? Standardize : standardize,
             HoldOut = asked.HoldOut,
@@ -126,6 +134,11 @@ public sealed record DatasetSpec
             TakesPlanes = asked.TakesPlanes,
             IsSolved = asked.IsSolved,
         };
+
+    private DatasetSpec WithEnums(bool hasFixedInputs) =>
+        Source is { Code.Enums: [_, ..] enums, Window: null } && !hasFixedInputs && Standardize.Kind != "given"
+            ? WithCategories(enums)
+            : this;
 }
 
 /// <summary>Files with rows, or settings of generated rows.</summary>
@@ -221,6 +234,9 @@ public sealed record SourceSpec
 
     /// <summary>Settings of a generator: site index, machines, samples, drift and so on, as numbers by name.</summary>
     public IReadOnlyDictionary<string, double> Generator { get; init; } = new Dictionary<string, double>(StringComparer.Ordinal);
+
+    /// <summary>Columns of texts that are features beside the columns that are found. Empty if <see cref="Features"/> names any.</summary>
+    internal IReadOnlyList<string> Categories { get; init; } = [];
 
     /// <summary>The words that <see cref="Calendar"/> may hold.</summary>
     internal static IReadOnlyList<string> CalendarParts { get; } = ["hour", "weekday"];

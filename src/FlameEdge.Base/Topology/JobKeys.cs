@@ -143,6 +143,7 @@ internal static class JobKeys
         "learn",
         "history",
         "ignore",
+        "categories",
         "window",
         "size",
         "bits",

@@ -65,6 +65,9 @@ public sealed record JobSpec
     /// <summary>The random seed. All randomness of the job derives from the seed, the worker and the round.</summary>
     public ulong Seed { get; init; }
 
+    /// <summary>What made the job in a program, if it completes the job once the rows are read; otherwise null.</summary>
+    internal object? Origin { get; init; }
+
     /// <summary>The custom kinds that a role's program must provide.</summary>
     internal IEnumerable<OwnKind> OwnKindsOf(RoleSpec role)
     {

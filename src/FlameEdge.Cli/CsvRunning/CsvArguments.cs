@@ -163,6 +163,12 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         var made = Make(format, request, settings, folder, error, cancellationToken);
         made.OfAllFolders = () =>
             WithFormerJobs(format, request with { LearnsAllFolders = true }, settings, folder, TextWriter.Null, cancellationToken);
+        if (format is null && request.Choice is null)
+        {
+            made.WithChoice = choice =>
+                WithFormerJobs(format, request with { Choice = choice }, settings, folder, TextWriter.Null, cancellationToken);
+        }
+
         made.BeforeSolving = () =>
             Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
         made.BeforeChange = () =>

@@ -21,9 +21,6 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     // from sums over all rows, so one dataset of all files gives an equally good model.
     private const int MaxDevices = 20;
 
-    /// <summary>The rounds without a gain that end a run. A round adds one small tree, but trains a network on all rows twice.</summary>
-    public static int EarlyStopOf(ModelSpec model) => model.IsTrees ? 20 : 5;
-
     /// <summary>Makes the job for a request with a label.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
     public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
@@ -68,12 +65,12 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         };
         job = request.IsCanoe ? CanoeJobMaker.WithSites(job) : job;
         List<string> lines = [.. choice.Lines];
-        job = forecast.Fit(job, lines, cancellationToken);
-        job = PretrainedNetwork.Fit(job, request, settings, kinds, lines);
+        var tables = new ChosenTables(request, settings, kinds);
+        job = forecast.Fit(tables.WithCategories(job, cancellationToken), lines, cancellationToken);
+        job = tables.WithTraining(PretrainedNetwork.Fit(job, request, settings, kinds, lines), cancellationToken);
         var tree = settings.TreeOf(job);
-        lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
+        lines.AddRange([.. ChosenTables.Lines(job), .. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
-        lines.AddRange(CategoryHint.Of(survey, labels, job, GivenSettings.EntryOf(tree)));
         return request.IsCanoe
             ? new CanoeJobMaker(request, settings, kinds).OfTables(job, labels, lines, folder, cancellationToken)
             : Scored(job, labels, lines, kinds, folder, cancellationToken);
@@ -134,7 +131,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var held = new HeldFiles(labels, isAllowed: !settings.ChoosesScoredRows && (learnsPresent || !job.PredictsNumbers));
         var scoresLastRows = learnsPresent && !held.KeepsRange && tree["evaluation"] is null;
         FileDoubt[] doubts = [.. isForecast ? [] : labels.Doubts, .. scoresLastRows ? labels.MachineDoubts : []];
-        var stopping = job with { EarlyStop = EarlyStopOf(job.Model) };
+        var stopping = job with { EarlyStop = CsvJob.EarlyStopOf(job.Model) };
         var stops = $"{EarlyStopKey.Name}:";
         var holds = $"evaluation: {HeldFiles.Dataset}";
         var oldest = new MadeJob(tree, kinds, folder, lines) { Doubts = [.. new HeldFiles(labels, isAllowed: false).Doubts, .. doubts] };

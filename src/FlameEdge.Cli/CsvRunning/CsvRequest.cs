@@ -37,6 +37,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>The inputs of the forecast that is resumed; null to choose them.</summary>
     public Forecasts.ChosenInputs? Inputs { get; init; }
 
+    /// <summary>The choice of the run that is resumed; null to choose.</summary>
+    public Choosing.TableChoice? Choice { get; init; }
+
     /// <summary>The request without what its model file records; null if that records nothing.</summary>
     public CsvRequest? Undescribed => Model?.Described is null ? null : this with { Model = Model with { Described = null } };
 

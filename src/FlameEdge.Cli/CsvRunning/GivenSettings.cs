@@ -19,6 +19,10 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
                     or ["datasets", _, "holdOut" or "devices" or "partition" or "name"]
         );
 
+    /// <summary>True if a setting decides how a network is trained.</summary>
+    public bool ChoosesTraining =>
+        Keys.Any(static key => key.Split('.') is ["training" or "optimizer" or "topology", ..] or ["rounds"] or ["rounds", "count"]);
+
     /// <summary>The key of each setting.</summary>
     public IEnumerable<string> Keys => sets.Select(static set => set.Split('=')[0].Trim());
 

@@ -92,7 +92,9 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
         && !classes.Index().All(one => NumberOf(one.Item) == one.Index);
 
     private static string[] ClassesOf(ColumnValues column) =>
-        column.Texts.All(text => NumberOf(text) is not null) ? [.. column.Texts.DistinctBy(NumberOf).OrderBy(NumberOf)] : [.. column.Texts];
+        column.Texts.All(text => NumberOf(text) is not null)
+            ? [.. column.Texts.DistinctBy(NumberOf).OrderBy(NumberOf)]
+            : [.. column.Texts.Distinct(StringComparer.OrdinalIgnoreCase)];
 
     private static bool HasTooManyTexts(ColumnValues column) =>
         column.Texts.Count > Math.Clamp(column.Rows / 2, ColumnValues.MaxCodes, MaxClasses);

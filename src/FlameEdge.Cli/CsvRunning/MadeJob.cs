@@ -1,5 +1,6 @@
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Running;
+using FlameEdge.Choosing;
 using FlameEdge.Cli.CsvRunning.Forecasts;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
@@ -57,6 +58,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Makes the job of a forecast with these inputs.</summary>
     public Func<ChosenInputs, MadeJob>? WithInputs { get; set; }
 
+    /// <summary>Makes the job with this choice; null if it is made with the choice of a saved job already.</summary>
+    public Func<TableChoice, MadeJob>? WithChoice { get; set; }
+
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
 
@@ -74,6 +78,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         SavedJob.Read(Folder) switch
         {
             { } saved when OfAllFolders is { } make && GoodFolders.Any(good => Has(_text, good) && !Has(saved, good)) => make().ForResume(),
+            { } saved when WithChoice is { } make => make(ChosenTables.In(saved)).ForResume(),
             { } saved when BeforeChange is { } make && Has(_text, Change) && !Has(saved, Change) => make().ForResume(),
             { } saved when WithInputs is { } make && Has(_text, Change) && ChosenInputs.Of(saved) != ChosenInputs.Of(_text) => make(
                     ChosenInputs.Of(saved)

@@ -130,7 +130,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             WindowFeatures = request.Model?.Window?.Features ?? [],
             HasRawWindows = request.Model is { Window: null or { IsRaw: true } } || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
-            EarlyStop = CsvJobMaker.EarlyStopOf(model),
+            EarlyStop = CsvJob.EarlyStopOf(model),
             Mean = request.Mean,
             Deviation = request.Deviation,
         };

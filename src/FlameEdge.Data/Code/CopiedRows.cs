@@ -131,12 +131,6 @@ internal sealed class CopiedRows : IDisposable
 
     private DataText[] Notes() =>
         [
-            .. _code.UnusedEnums.Select(member =>
-                (DataText)(
-                    $"{_code.Name:shown}: '{member:shown}' is an enum, and is not learned from. "
-                    + $"Add it to RowsOptions.Categories and the numbers to Features, or add it to Ignore."
-                )
-            ),
             .. _code.LeftOut.Select(member =>
                 (DataText)(
                     $"{_code.Name:shown}: '{member:shown}' holds a list or another object, and is not learned from. "

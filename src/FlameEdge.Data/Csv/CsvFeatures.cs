@@ -5,8 +5,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>
-/// The feature columns of a source. These are the columns that the job names, or else all numeric columns except time stamps and row
-/// numbers.
+/// The feature columns of a source. These are the columns that the job names, or else its categories and all numeric columns except
+/// time stamps and row numbers.
 /// </summary>
 /// <param name="Features">In the job's order, else in that of the first file.</param>
 /// <param name="LeftOut">The other columns, with the reason.</param>
@@ -132,7 +132,7 @@ internal sealed record CsvFeatures(
 
     private static bool IsText(string kind) => kind is "compass" or "category";
 
-    private static DescribedFeature Described(FeatureSpec feature, IReadOnlyList<CsvTable> tables)
+    private static DescribedFeature Described(FeatureSpec feature, IReadOnlyList<CsvTable> tables, bool mayBeEmpty = false)
     {
         foreach (var table in tables.Where(table => IsText(feature) && table.Texts(feature.Column) is null))
         {
@@ -146,11 +146,11 @@ internal sealed record CsvFeatures(
             Kind = feature.Kind,
             Period = isCycle ? feature.Period : null,
             Offset = isCycle ? feature.Offset : null,
-            Values = feature.Kind == "category" ? ValuesOf(feature.Column, tables) : null,
+            Values = feature.Kind == "category" ? ValuesOf(feature.Column, tables, mayBeEmpty) : null,
         };
     }
 
-    private static string[] ValuesOf(string column, IReadOnlyList<CsvTable> tables)
+    private static string[] ValuesOf(string column, IReadOnlyList<CsvTable> tables, bool mayBeEmpty)
     {
         string[] values =
         [
@@ -160,7 +160,7 @@ internal sealed record CsvFeatures(
                 .Distinct(StringComparer.Ordinal)
                 .Order(StringComparer.Ordinal),
         ]; // Described has checked that every table has the column.
-        return values.Length is > 0 and <= DescriptionText.MaxCategoryValues
+        return (values.Length > 0 || mayBeEmpty) && values.Length <= DescriptionText.MaxCategoryValues
             ? values
             : throw SourceFile.Fault(
                 tables[0].Path,
@@ -180,6 +180,7 @@ internal sealed record CsvFeatures(
             .. source.Rows.Where.Keys,
             .. source.Labels.Select(static label => label.Column),
             .. source.Time,
+            .. source.Categories,
         ];
         string[] others = [string.Empty, .. tables.SelectMany(table => used.Select(table.NameLike))];
         var names = tables.Any(table =>
@@ -204,7 +205,7 @@ internal sealed record CsvFeatures(
         }
 
         // A file may have only a time column and one steadily rising value.
-        if (features.Count == 0)
+        if (features.Count + source.Categories.Count == 0)
         {
             features = [.. leftOut.Where(column => column.Value == ColumnUse.RowNumber).Select(column => column.Key)];
             features.ForEach(column => leftOut.Remove(column));
@@ -214,8 +215,13 @@ internal sealed record CsvFeatures(
             source.Ahead is null && source.Label is { } value && tables[0].Numbers(value) is { IsNumeric: true }
                 ? ". For a forecast of the label, add --ahead 24h, or 'ahead: 24h' in a job file"
                 : string.Empty;
-        return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count + source.Calendar.Count > 0)
-            ? new([.. features.Select(column => new DescribedFeature { Column = column })], leftOut, [.. PartlyText(leftOut, tables)])
+        DescribedFeature[] all =
+        [
+            .. features.Select(column => new DescribedFeature { Column = column }),
+            .. source.Categories.Select(column => Described(new() { Column = column, Kind = "category" }, tables, mayBeEmpty: true)),
+        ];
+        return all.Length > 0 || (source.PredictsNumbers && source.Lags.Count + source.Calendar.Count > 0)
+            ? new(all, leftOut, [.. PartlyText(leftOut, tables)])
             : throw SourceFile.Fault(name, $"no column contains only numbers; name the features{LeftOutText(leftOut)}{forecast:shown}");
     }
 

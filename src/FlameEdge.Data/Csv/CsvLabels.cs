@@ -170,10 +170,12 @@ internal sealed class CsvLabels
 
     private static CsvLabels Named(string label, IReadOnlyList<CsvTable> tables, string[] texts)
     {
+        // The description of a run decides on two spellings in one file, because its job or a stored run may have both as classes.
         var spellings = Spellings.Of(
             "class",
             [.. tables.Select(table => (table.Name, (IReadOnlyList<ReportedClass>)[.. Counted(table.Texts(label)!)]))],
-            []
+            [],
+            keepsPairs: true
         );
         string[] names = [.. texts.Select(text => spellings[text]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         var labels = new CsvLabels(

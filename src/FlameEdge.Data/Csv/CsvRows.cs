@@ -417,7 +417,7 @@ internal sealed class CsvRows : RowTable
     private static CsvColumns ColumnsOf(SourceSpec source, string? partColumn)
     {
         List<string> numbers = [.. source.Rows.From.Concat(source.Rows.Before).Select(bound => bound.Key)];
-        List<string> texts = [.. source.Rows.Where.Keys];
+        List<string> texts = [.. source.Rows.Where.Keys, .. source.Categories];
         texts.AddRange(partColumn is null ? [] : [partColumn]);
         if (source.PredictsNumbers)
         {

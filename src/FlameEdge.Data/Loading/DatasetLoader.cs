@@ -83,11 +83,12 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     {
         var chosen = Open(dataset);
         var report = OwnNames.Restore(chosen.Report(dataset));
-        if (report is { Labels: LabelKind.Names, ClassCount: { } stated, NamedClasses: null } && stated != report.Classes.Count)
+        var names = report.Classes.DistinctBy(static found => found.Name, StringComparer.OrdinalIgnoreCase).Count();
+        if (report is { Labels: LabelKind.Names, ClassCount: { } stated, NamedClasses: null } && stated != names)
         {
             throw SourceFile.Fault(
                 chosen.Table.Name,
-                $"label column '{report.Label:shown}' has {report.Classes.Count} class names, but the job says {stated} classes; "
+                $"label column '{report.Label:shown}' has {names} class names, but the job says {stated} classes; "
                     + $"names are numbered in their sorted order, so every part must see them all: "
                     + $"name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)))}, …]), "
                     + $"list all files, or write numbers"

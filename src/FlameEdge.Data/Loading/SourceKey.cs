@@ -43,6 +43,11 @@ internal static class SourceKey
             Add(key, [.. source.Calendar]);
         }
 
+        if (source.Categories.Count > 0)
+        {
+            Add(key, ["categories", .. source.Categories]);
+        }
+
         if (source.LearnsChange)
         {
             Add(key, "change", source.HasHistory);

@@ -77,6 +77,9 @@ internal sealed partial class ColumnValues(string name)
         && !name.StartsWith("unnamed:", StringComparison.OrdinalIgnoreCase)
         && !(IdentifierName().IsMatch(name) && !AgeName().IsMatch(name));
 
+    /// <summary>True for a name such as <c>order_id</c>.</summary>
+    public static bool IsIdentifierName(string name) => IdentifierName().IsMatch(name);
+
     /// <summary>Counts the column of one file.</summary>
     public void Add(NumberColumn column)
     {

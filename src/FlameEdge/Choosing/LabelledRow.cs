@@ -12,26 +12,31 @@ internal readonly record struct LabelledRow(int Row, string Class, double Value,
 {
     private const int RowsPerHeld = 5;
 
-    /// <summary>The rows with a class.</summary>
-    public static LabelledRow[] Of(TextColumn label, int count)
+    /// <summary>The rows with a label. It holds classes if the table has kept its texts.</summary>
+    public static LabelledRow[] Of(CsvTable table, string label) =>
+        table.Texts(label) is { } texts ? Of(texts, table.Count)
+        : table.Numbers(label) is { } numbers ? Of(numbers)
+        : [];
+
+    /// <summary>The class of a cell: 1 and 1.0 are one class.</summary>
+    public static string ClassOf(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            ? number.ToString(CultureInfo.InvariantCulture)
+            : text;
+
+    private static LabelledRow[] Of(TextColumn label, int count)
     {
-        string[] names = [.. label.Distinct.Select(ClassOf)];
+        var spellings = label.Distinct.ToLookup(static text => text, StringComparer.OrdinalIgnoreCase);
+        string[] names = [.. label.Distinct.Select(text => ClassOf(spellings[text].First()))];
         var rows = Enumerable.Range(0, count).Select(row => new LabelledRow(row, names[label.Code(row)], 1));
         return Marked([.. rows.Where(static row => row.Class.Length > 0)]);
     }
 
-    /// <summary>The rows with a measured label.</summary>
-    public static LabelledRow[] Of(NumberColumn label)
+    private static LabelledRow[] Of(NumberColumn label)
     {
         var rows = Enumerable.Range(0, label.Values.Count).Select(row => new LabelledRow(row, string.Empty, label.Values[row]));
         return Marked([.. rows.Where(static row => double.IsFinite(row.Value))]);
     }
-
-    // 1 and 1.0 are one class.
-    private static string ClassOf(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number.ToString(CultureInfo.InvariantCulture)
-            : text;
 
     private static LabelledRow[] Marked(LabelledRow[] rows)
     {

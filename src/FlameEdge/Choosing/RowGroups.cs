@@ -86,7 +86,7 @@ internal sealed partial class RowGroups(ColumnValues column)
 
     private sealed class Sums
     {
-        public Dictionary<string, double> Labels { get; } = new(StringComparer.Ordinal);
+        public Dictionary<string, double> Labels { get; } = new(StringComparer.OrdinalIgnoreCase);
 
         public long Rows { get; private set; }
 
@@ -101,7 +101,7 @@ internal sealed partial class RowGroups(ColumnValues column)
 
         // The squared distance between the mean labels.
         public double Distance(Sums other) =>
-            Labels.Keys.Union(other.Labels.Keys, StringComparer.Ordinal).Sum(name => Math.Pow(MeanOf(name) - other.MeanOf(name), 2));
+            Labels.Keys.Union(other.Labels.Keys, Labels.Comparer).Sum(name => Math.Pow(MeanOf(name) - other.MeanOf(name), 2));
 
         private double MeanOf(string name) => Labels.GetValueOrDefault(name) / Rows;
     }

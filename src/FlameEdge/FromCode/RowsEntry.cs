@@ -14,6 +14,7 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
         "label",
         "features",
         "ignore",
+        "categories",
         "classes",
         "scale",
         "require",
@@ -76,7 +77,7 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
         {
             Timeout = options.Timeout,
             LeftOut = Unmentioned(leftOut),
-            UnusedEnums = Unmentioned(enums),
+            Enums = options.Categories.Count > 0 || options.Settings.ContainsKey("categories") ? [] : Unmentioned(enums),
         };
 
     /// <summary>Sets the keys of the options in an entry.</summary>
@@ -91,10 +92,10 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
 
         var place = entry.Position;
         SpecNode Name(string name) => new SpecScalar(place, escape(name));
-        var categories = options.Categories.Select(name => new SpecMapping(place, [new(new(place, "category"), Name(name))]));
         (string Key, SpecNode[] Items)[] lists =
         [
-            ("features", [.. options.Features.Select(Name), .. categories]),
+            ("features", [.. options.Features.Select(Name)]),
+            ("categories", [.. options.Categories.Select(Name)]),
             ("ignore", [.. options.Ignore.Except(leftOut, StringComparer.OrdinalIgnoreCase).Select(Name)]),
             ("classes", [.. options.Classes.Select(Name)]),
         ];
@@ -113,7 +114,7 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
     }
 
     private string[] Unmentioned(IReadOnlyList<string> members) =>
-        options.Features.Count + options.Categories.Count > 0 || options.Settings.ContainsKey("features")
+        options.Features.Count > 0 || options.Settings.ContainsKey("features")
             ? []
             : [.. members.Except(options.Ignore, StringComparer.OrdinalIgnoreCase)];
 

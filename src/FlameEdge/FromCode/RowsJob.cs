@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using FlameEdge.Choosing;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
@@ -19,15 +20,16 @@ internal static class RowsJob
     {
         var entry = RowsEntry.Of<T>(options, label);
         var rows = trainers.ToDictionary(static one => one.Key, one => entry.RowsOf(one.Key, _ => one.Value), StringComparer.Ordinal);
-        var job = new CsvJob([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
+        var plan = new CsvJob([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
         {
             Origin = "the job of FromRows",
             PredictsNumbers = options.PredictsNumbers,
             ChangeEntry = keys => entry.AddTo(keys, SpecJson.Escaped),
-        }.Read();
-        return job with
+        };
+        var open = OpenJob.Of(plan) with { ChoosesCategories = !options.Settings.ContainsKey("categories") };
+        return open.Job with
         {
-            Datasets = job.Datasets.ToDictionary(static one => one.Key, one => RowsEntry.Bound(one.Value, name => rows[name])),
+            Datasets = open.Made.Datasets.ToDictionary(static one => one.Key, one => RowsEntry.Bound(one.Value, name => rows[name])),
         };
     }
 }

@@ -21,6 +21,10 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>Adam's learning rate for a network of many layers.</summary>
     public const string DeepLearningRate = "0.002";
 
+    // With one step a round, a network needs many rounds, and its score rises unevenly.
+    private const int SteppedRounds = 200;
+    private const int SteppedEarlyStop = 20;
+
     // A single layer on fixed features takes larger steps.
     private const string LastLayerLearningRate = "0.02";
 
@@ -56,6 +60,12 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     /// <summary>True to learn from no other column than the label.</summary>
     public bool HasOnlyLabel { get; init; }
+
+    /// <inheritdoc cref="SourceSpec.Categories"/>
+    public IReadOnlyList<string> Categories { get; init; } = [];
+
+    /// <summary>True if each trainer takes one step a round, so that it cannot adapt the network to its own classes.</summary>
+    public bool TakesSingleSteps { get; init; }
 
     /// <summary>Names of the classes; empty to take them from the files.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
@@ -120,6 +130,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     private string ScaledLearningRate =>
         Math.Clamp(2.0 / (LastLayerInputs ?? UsualFeatures), 0.001, 0.02).ToString("0.###", CultureInfo.InvariantCulture);
 
+    /// <summary>The rounds without a gain that end a run. A round adds one small tree, but trains a network on all rows twice.</summary>
+    public static int EarlyStopOf(ModelSpec model) => model.IsTrees ? 20 : 5;
+
     /// <summary>The job, ready to run.</summary>
     /// <exception cref="TopologyException">The job is invalid. The message has one line for each problem.</exception>
     public JobSpec Read(string? encoding = null)
@@ -157,12 +170,14 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                 "training",
                 Sites is not null ? Map(("batchSize", Number(Sites.BatchRows)))
                 : Model.IsTrees || Model.IsOnlyScored || Model.IsSolved ? null
+                : TakesSingleSteps ? Map(("learningRate", Number(1)), ("steps", Number(1)), ("batchSize", Number(256)))
                 : Map(
                     ("optimizer", IsDeep || Model.LastLayer is not null ? Text("adam") : null),
                     ("learningRate", Text(learningRate)),
                     ("epochs", Text("2"))
                 )
             ),
+            ("optimizer", TakesSingleSteps ? Map(("kind", Text("fedadam")), ("rate", Text("0.01")), ("tau", Text("0.0001"))) : null),
             Sites is null ? ("rounds", RoundsNode()) : ("canoe", CanoeNode(Sites))
         );
     }
@@ -171,8 +186,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
         Model.IsOnlyScored ? Map(("count", Number(0)))
         : Model.IsSolved || (Model.IsTrees && EarlyStop is null) ? null
         : Map(
-            ("count", Model.IsTrees ? null : Number(Rounds)),
-            (EarlyStopKey.Name, Number(EarlyStop)),
+            ("count", Model.IsTrees ? null : Number(TakesSingleSteps ? SteppedRounds : Rounds)),
+            (EarlyStopKey.Name, Number(TakesSingleSteps ? SteppedEarlyStop : EarlyStop)),
             ("deadline", HasLongRounds || Model.Kind == "onnx" ? Text("1h") : null)
         );
 
@@ -216,6 +231,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                 : HasOnlyLabel ? List([Text(Label)])
                 : null
             ),
+            ("categories", HasOnlyLabel ? null : List(Categories.Select(Text))),
             ("bits", Number(Bits)),
             ("merge", IsMerged ? Text("true") : null),
             ("label", Format is not null && Label.Length == 0 ? null : Text(Label)),

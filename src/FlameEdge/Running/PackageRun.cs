@@ -1,3 +1,5 @@
+using FlameEdge.Choosing;
+using FlameEdge.Data.Code;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
@@ -33,7 +35,9 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         var logger = _loggers.CreateLogger("FlameEdge.Job");
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var observer = new ProgressObserver(progress, logger, stopping);
-        var run = new JobRun(RequestOf(folder), plan, options.Parts, _loggers, TextWriter.Null);
+        using var fetched = new FetchedSources(folder, options.Time);
+        plan = await ChosenAsync(plan, folder, fetched, logger, cancellationToken).ConfigureAwait(false);
+        var run = new JobRun(RequestOf(folder) with { Fetched = fetched }, plan, options.Parts, _loggers, TextWriter.Null);
         RunResults results;
         try
         {
@@ -66,6 +70,36 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
             modelFile,
             [.. options.Engines]
         );
+    }
+
+    // Programs that each run a part of the job see different rows, and could not agree on a choice.
+    private async Task<JobPlan> ChosenAsync(
+        JobPlan plan,
+        string folder,
+        FetchedSources fetched,
+        ILogger logger,
+        CancellationToken cancellationToken
+    )
+    {
+        if (plan.Job.Origin is not OpenJob open || (options.Workers.Count > 0 && options.Workers.Count < plan.Workers.Count))
+        {
+            return plan;
+        }
+
+        // This also creates the folder, which then takes the copies of the rows.
+        var stored = await RunFolder.ReadAsync(folder, plan, logger, cancellationToken).ConfigureAwait(false);
+        if (options.Resume && stored is not null)
+        {
+            return Expansion.Expand(open.Resumed(plan.Job, stored));
+        }
+
+        var choice = await open.ChooseAsync(plan.Job, fetched, cancellationToken).ConfigureAwait(false);
+        foreach (var line in choice.Lines("name the columns of numbers as Features", "give the job an Optimizer"))
+        {
+            LogLine(logger, line);
+        }
+
+        return Expansion.Expand(open.With(plan.Job, choice));
     }
 
     private RunRequest RequestOf(string folder) =>

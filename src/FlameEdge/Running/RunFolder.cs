@@ -3,6 +3,7 @@ using System.Text.Json;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.LiteDb;
@@ -81,6 +82,17 @@ internal sealed class RunFolder : IAsyncDisposable
             await state.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Reads the run that a folder holds; null if it holds none.</summary>
+    /// <exception cref="StateException">The folder cannot be written, or another process uses it.</exception>
+    public static async Task<StoredRun?> ReadAsync(string path, JobPlan plan, ILogger logger, CancellationToken cancellationToken)
+    {
+        await using var state = LiteDbStateStore.Open(System.IO.Path.Combine(path, "state"), logger);
+        var description = await new DescriptionStore(state, (plan.Top ?? plan.Workers[0]).Id.Value).ReadAsync(cancellationToken);
+        return await state.ReadAsync(Collection, Key, cancellationToken) is { } json
+            ? new(JsonDocument.Parse(json).RootElement.GetProperty("fingerprint").GetString(), description)
+            : null;
     }
 
     /// <summary>Marks the run as completed, so that nothing is left to resume.</summary>

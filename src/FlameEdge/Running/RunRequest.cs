@@ -43,6 +43,9 @@ internal sealed record RunRequest
     /// <summary>The commands that run as trainers.</summary>
     public IReadOnlyList<TrainerCommand> Trainers { get; init; } = [];
 
+    /// <summary>Rows from code that the caller has read for this run, and disposes; null if it has read none.</summary>
+    public Data.Code.FetchedSources? Fetched { get; init; }
+
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -133,23 +133,6 @@ public sealed class HonestScoreTests : IDisposable
         string Row(int machine, int row) => $"{prefix}{machine},{machine}.{row % 7},{machine / alike % 2}{fraction}";
     }
 
-    [Fact]
-    public async Task A_column_of_texts_is_learned_with_the_option_that_the_run_shows()
-    {
-        const string Option = "datasets.files.features=[\"force [N]\", { category: material }]";
-        var file = _files.Table("a.csv", "material,force [N],y", static row =>
-            $"{(row % 3 == 0 ? "steel" : "brass")},{row % 7}.5,{row % 2}"
-        );
-
-        var run = await _files.LearnAsync(file, "--label", "y");
-        var plain = await _files.RunAsync(file, "--label", "y", "--set", "datasets.files.features=[material]");
-        await _files.LearnAsync(file, "--label", "y", "--set", Option);
-
-        Assert.Contains($"--set '{Option}'", run.Output, StringComparison.Ordinal);
-        Assert.Contains("{ category: material }", plain.Error, StringComparison.Ordinal);
-        Assert.Equal(["force [N]", "material"], _files.Features);
-    }
-
     private string[] Lives() => [Life(0, 60), Life(1, 70), Life(2, 80), "--label", "left"];
 
     private string Life(int number, int cycles) =>

@@ -41,14 +41,6 @@ public sealed class MachineAgeTests : IDisposable
         Assert.Equal(features.Split(','), _files.Features);
     }
 
-    [Fact]
-    public async Task The_option_for_texts_keeps_the_age()
-    {
-        var run = await _files.LearnAsync(Lives());
-
-        Assert.Contains("features=[cycle, oil, noise, { category: shift }]", run.Output, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("cycle,oil,noise", "age")]
     [InlineData("oil,noise", "runs on")] // This gives the job of 0.4.0, which lists no features.
@@ -59,6 +51,14 @@ public sealed class MachineAgeTests : IDisposable
         await _files.LearnAsync([.. Lives(), "--resume"]);
 
         Assert.Equal(features.Split(','), _files.Features);
+    }
+
+    [Fact]
+    public async Task The_age_and_a_category_are_both_learned()
+    {
+        await _files.LearnAsync(WithShifts("cycle", "age"));
+
+        Assert.Equal(["cycle", "oil", "noise", "shift"], _files.Features);
     }
 
     [Fact]
@@ -105,6 +105,9 @@ public sealed class MachineAgeTests : IDisposable
     }
 
     private string[] Lives(string name = "cycle", string kind = "age") =>
+        [.. WithShifts(name, kind), "--set", "datasets.files.categories=none"];
+
+    private string[] WithShifts(string name, string kind) =>
         [.. Enumerable.Range(0, 3).Select(number => Life(number, name, kind)), "--label", "left"];
 
     private string Life(int number, string name, string kind)

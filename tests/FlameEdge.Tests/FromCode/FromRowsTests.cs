@@ -147,30 +147,6 @@ public sealed class FromRowsTests : IDisposable
         Assert.Equal("Worn", result.Model.Predict(new { Wear = 1.43 }).Class);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task An_enum_is_learned_as_a_category_or_named_as_left_out(bool isCategory)
-    {
-        using var log = new TestLog();
-        var rows = AsyncEnumerable
-            .Range(0, 60)
-            .Select(static row => new
-            {
-                Tool = (Condition)(row % 2),
-                Noise = row % 7,
-                State = (Condition)(row % 2),
-            });
-        RowsJobOptions options = isCategory ? new() { Features = { "Noise" }, Categories = { "Tool" } } : new();
-        options.Model = new() { Kind = "softmax" };
-
-        var job = FlameEdgeJob.FromRows(rows, "State", options);
-        using var result = await FlameEdgeJob.RunAsync(job, new() { Loggers = log, Simulate = true }, cancellationToken: Token);
-
-        Assert.Equal(isCategory, result.Accuracy == 1);
-        Assert.Equal(isCategory ? 0 : 1, log.Lines.Count(static line => line.Contains("' is an enum", StringComparison.Ordinal)));
-    }
-
     [Fact]
     public async Task Rows_may_differ_in_the_order_and_the_presence_of_their_columns()
     {

@@ -59,7 +59,12 @@ internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, I
     private static ClassMerge Named(IReadOnlyList<SourceReport> reports)
     {
         var list = ListOf(reports);
-        var spellings = Spellings.Of("class", [.. reports.Select(report => (report.Report.Source, report.Report.Classes))], list);
+        var spellings = Spellings.Of(
+            "class",
+            [.. reports.Select(report => (report.Report.Source, report.Report.Classes))],
+            list,
+            keepsPairs: false
+        );
         if (list.Count > 0)
         {
             return new(LabelKind.Names, list, null, spellings.Warnings);

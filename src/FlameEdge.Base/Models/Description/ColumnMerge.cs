@@ -13,16 +13,7 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
     {
         if (reports.FirstOrDefault(report => report.Report.HasNamedFeatures) is { } named)
         {
-            var all = named.Report.Columns.Select(column => WithAllValues(column, reports)).ToLookup(static column => column.Width > 0);
-            return new(
-                [.. all[true]],
-                [
-                    .. all[false]
-                        .Select(static one =>
-                            $"column '{one.Column}' is not learned from: no gateway has enough rows of any of its texts."
-                        ),
-                ]
-            );
+            return WithAllValues(named.Report.Columns, reports, []);
         }
 
         // The job defines the older values of the label and the calendar, independently of the files' columns.
@@ -51,7 +42,8 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
                     )
                 ),
             ],
-            []
+            [],
+            keepsPairs: true
         );
         var having = reports
             .SelectMany(report =>
@@ -77,7 +69,19 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             }
         }
 
-        return new([.. features, .. timed], warnings);
+        return WithAllValues([.. features, .. timed], reports, warnings);
+    }
+
+    private static ColumnMerge WithAllValues(
+        IReadOnlyList<DescribedFeature> columns,
+        IReadOnlyList<SourceReport> reports,
+        List<string> warnings
+    )
+    {
+        var all = columns.Select(column => WithAllValues(column, reports)).ToLookup(static column => column.Width > 0);
+        var unused = all[false]
+            .Select(static one => $"column '{one.Column}' is not learned from: no gateway has enough rows of any of its texts.");
+        return new([.. all[true]], [.. warnings, .. unused]);
     }
 
     private static IEnumerable<string> Lacking(string column, HashSet<string> having, IReadOnlyList<SourceReport> reports) =>

@@ -152,6 +152,9 @@ public sealed record DataDescription
     /// <summary>True if the model also takes the inputs of <see cref="ChangeFeatures"/>.</summary>
     internal bool HasHistory => Features.Any(static feature => feature.IsHistory);
 
+    /// <summary>The columns whose texts are categories.</summary>
+    internal IReadOnlyList<string> Categories => [.. Features.Where(static one => one.Kind == "category").Select(static one => one.Column)];
+
     /// <summary>The number of model outputs: one per class, one per measured value, or one per input.</summary>
     [JsonIgnore]
     public int Count => PredictsInput ? Width : Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);

@@ -1,6 +1,6 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>Merges names that differ only in case, unless one file has both spellings.</summary>
+/// <summary>Merges names that differ only in case, unless the job names both spellings.</summary>
 internal sealed class Spellings
 {
     private readonly Dictionary<string, string> _chosen = new(StringComparer.Ordinal);
@@ -14,10 +14,12 @@ internal sealed class Spellings
     /// <param name="what">The kind of name, for messages: <c>class</c> or <c>column</c>.</param>
     /// <param name="files">Each file's names, with their row counts.</param>
     /// <param name="fixedNames">The spellings in the job file, which take precedence.</param>
+    /// <param name="keepsPairs">True to keep two spellings apart if one file has both.</param>
     public static Spellings Of(
         string what,
         IReadOnlyList<(string File, IReadOnlyList<ReportedClass> Names)> files,
-        IReadOnlyCollection<string> fixedNames
+        IReadOnlyCollection<string> fixedNames,
+        bool keepsPairs
     )
     {
         var found = new Spellings();
@@ -33,14 +35,8 @@ internal sealed class Spellings
                 continue;
             }
 
-            if (
-                stated.Count > 1
-                || alike
-                    .GroupBy(use => use.File, StringComparer.Ordinal)
-                    .FirstOrDefault(file => file.DistinctBy(use => use.Name).Count() > 1)
-                    is { } both
-                    && Keep(found, what, both.Key, spellings)
-            )
+            var hasPair = alike.GroupBy(use => use.File, StringComparer.Ordinal).Any(file => file.DistinctBy(use => use.Name).Count() > 1);
+            if (stated.Count > 1 || (hasPair && keepsPairs))
             {
                 continue;
             }
@@ -50,7 +46,7 @@ internal sealed class Spellings
                 stated.Count > 0
                     ? stated[0]
                     : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!;
-            found.Join(what, name, spellings, spelling => alike.First(use => use.Name == spelling).File);
+            found.Join(what, name, spellings, spelling => alike.First(use => use.Name == spelling).File, hasPair);
         }
 
         found.Warnings.AddRange(
@@ -62,22 +58,14 @@ internal sealed class Spellings
     /// <summary>The chosen name for a spelling.</summary>
     public string this[string name] => _chosen.GetValueOrDefault(name, name);
 
-    private static bool Keep(Spellings found, string what, string file, string[] spellings)
+    private void Join(string what, string name, string[] spellings, Func<string, string> fileOf, bool hasPair)
     {
-        found.Warnings.Add(
-            $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: "
-                + $"they count as {spellings.Length} different {what} names. Write one spelling if they mean the same."
-        );
-        return true;
-    }
-
-    private void Join(string what, string name, string[] spellings, Func<string, string> fileOf)
-    {
+        var remedy = hasPair ? " To keep them apart, list all classes under 'classes'." : string.Empty;
         foreach (var other in spellings.Where(spelling => spelling != name))
         {
             _chosen[other] = name;
             var first = spellings.Contains(name) ? $"{fileOf(name)} writes" : "the job writes";
-            Warnings.Add($"{first} '{name}', {fileOf(other)} '{other}': both count as the {what} '{name}'.");
+            Warnings.Add($"{first} '{name}', {fileOf(other)} '{other}': both count as the {what} '{name}'.{remedy}");
         }
     }
 }

@@ -29,6 +29,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
         Require(format is not "idx" || fields["labelsPath"] is not null, "labelsPath is missing; name the idx file of the labels");
         Require(format is "csv" || fields["csv"] is null, "csv belongs to files of format csv; remove it");
         Require(format is "csv" || fields["calendar"] is null, "calendar belongs to files of format csv; remove it");
+        Require(format is "csv" || fields["categories"] is null, "categories belongs to files of format csv; remove it");
         Require(format is "csv" || fields["ignore"] is null, "ignore belongs to files of format csv; remove it");
         Require(
             format is "csv" or SampleFormats.Sound || fields["window"] is null,
@@ -40,15 +41,18 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
         var label = new LabelReader(fields, predictsNumbers, scalar => Columns(scalar, "label")).Read();
         var classes = Classes();
         FeatureSpec[] features = [.. Features()];
+        var ignored = Ignored(hasFeatures: features.Length > 0);
+        var categories = Categories(ignored, features);
         var source = new SourceSpec
         {
             Format = format,
             Own = own,
             Paths = [.. paths.Select(path => Paths.Resolve(path, path.Text, folder, fields.Problems))],
             LabelsPath = fields.Scalar("labelsPath") is { } labels ? Paths.Resolve(labels, labels.Text, folder, fields.Problems) : null,
-            Features = features,
-            Ignore = Ignored(hasFeatures: features.Length > 0),
-            Window = WindowReader.Read(fields, features),
+            Features = features.Length > 0 ? [.. features, .. categories] : [],
+            Categories = features.Length > 0 ? [] : [.. categories.Select(static category => category.Column)],
+            Ignore = ignored,
+            Window = WindowReader.Read(fields, [.. features, .. categories]),
             Size = Size(),
             Bits = fields.Whole("bits", 1, 16),
             Label = label.Label,
@@ -195,6 +199,13 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
 
         return names;
     }
+
+    private FeatureSpec[] Categories(string[] ignored, FeatureSpec[] features) =>
+        [
+            .. (fields.Is("categories", "none") ? [] : fields.Scalars("categories").Select(static name => name.Text))
+                .Except(ignored.Concat(features.Select(static feature => feature.Column)), StringComparer.OrdinalIgnoreCase)
+                .Select(static name => new FeatureSpec { Column = name, Kind = "category" }),
+        ];
 
     private FeatureSpec[] NoColumn(SpecNode item)
     {

@@ -67,6 +67,8 @@ internal static class WindowReader
         }
     }
 
+    private static string Key(Fields dataset) => dataset["categories"] is null ? "features" : "categories";
+
     private static void RefuseOthers(Fields dataset, IReadOnlyList<FeatureSpec> features)
     {
         var name = $"dataset '{dataset.Text("name")}'";
@@ -82,7 +84,7 @@ internal static class WindowReader
         {
             dataset.Problems.Add(
                 dataset["features"] ?? dataset.Node,
-                $"{name}: a window takes plain columns of numbers, not the {made.Kind} '{made.Column}'; remove it from features"
+                $"{name}: a window takes plain columns of numbers, not the {made.Kind} '{made.Column}'; remove it from {Key(dataset)}"
             );
         }
     }

@@ -78,11 +78,7 @@ internal sealed class LabelSurvey
         foreach (var path in job.Paths)
         {
             var table = ReadingBudget.Within(null, () => CsvTable.Read(DataFolder.Everywhere, path, columns, csv), cancellationToken);
-            var rows =
-                table.Texts(job.Label) is { } texts ? LabelledRow.Of(texts, table.Count)
-                : table.Numbers(job.Label) is { } numbers ? LabelledRow.Of(numbers)
-                : [];
-            survey.Add(table, rows);
+            survey.Add(table, LabelledRow.Of(table, job.Label));
         }
 
         var areLives = job is { PredictsNumbers: true, Ahead: null } && survey.Ranges.SpareFiles().Count > 0;

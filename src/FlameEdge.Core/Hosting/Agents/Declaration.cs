@@ -24,7 +24,8 @@ internal sealed class Declaration(DatasetSpec dataset)
     private IEnumerable<string> Features => _own.Features.Select(static feature => feature.Column);
 
     // The columns that the owner names. Without a list of features, the numeric columns that it does not ignore are declared too.
-    private IEnumerable<string> Named => [.. Labels, .. Features, .. _own.Time, .. TextsOf(_own, dataset.Part), .. BoundsOf(_own)];
+    private IEnumerable<string> Named =>
+        [.. Labels, .. Features, .. _own.Categories, .. _own.Time, .. TextsOf(_own, dataset.Part), .. BoundsOf(_own)];
 
     /// <summary>True if the path leads to one of its files, or into one of its folders.</summary>
     public bool Covers(string path) => _own.Paths.Any(own => DataFolder.Contains(own, path));
@@ -49,6 +50,7 @@ internal sealed class Declaration(DatasetSpec dataset)
             Label = asked.Label is { } label ? Find(Labels, label) : null,
             Labels = [.. asked.Labels.Select(label => label with { Column = Find(Labels, label.Column) ?? label.Column })],
             Features = FeaturesOf(asked),
+            Categories = FeaturesOf(asked).Count > 0 ? [] : [.. _own.Categories.Where(column => Find(asked.Ignore, column) is null)],
             Ignore = _own.Features.Count + asked.Features.Count > 0 ? asked.Ignore : [.. asked.Ignore.Union(Unused(asked))],
             Time = asked.Time.Count > 0 ? asked.Time : _own.Time,
             Require = asked.Require is [AnyColumn] || _own.Require is [AnyColumn] ? [AnyColumn] : [.. asked.Require.Union(_own.Require)],
@@ -87,6 +89,7 @@ internal sealed class Declaration(DatasetSpec dataset)
 
     private string? FurtherColumn(SourceSpec asked, PartSpec? part) =>
         asked.Features.FirstOrDefault(feature => !IsFeature(feature))?.Column
+        ?? asked.Categories.FirstOrDefault(column => !IsFeature(new() { Column = column, Kind = Category }))
         ?? TextsOf(asked, part).FirstOrDefault(column => Find(Named, column) is null)
         ?? BoundsOf(asked)
             .Concat(asked.Time)
@@ -96,13 +99,21 @@ internal sealed class Declaration(DatasetSpec dataset)
     // A category sends its texts as names, so it needs the owner's word.
     private bool IsFeature(FeatureSpec asked) =>
         _own.Features.Any(own => Find([own.Column], asked.Column) is not null && (asked.Kind != Category || own.Kind == Category))
-        || (asked.Kind != Category && IsAnyNumber(asked.Column));
+        || (asked.Kind == Category ? Find(_own.Categories, asked.Column) is not null : IsAnyNumber(asked.Column));
 
     private bool IsAnyNumber(string column) => _own.Features.Count == 0 && Find(_own.Ignore.Concat(Labels), column) is null;
 
     private List<FeatureSpec> FeaturesOf(SourceSpec asked) =>
         asked.Features.Count > 0
-            ? [.. asked.Features.Select(feature => feature with { Column = Find(Features, feature.Column) ?? feature.Column })]
+            ?
+            [
+                .. asked.Features.Select(feature =>
+                    feature with
+                    {
+                        Column = Find(Features.Concat(_own.Categories), feature.Column) ?? feature.Column,
+                    }
+                ),
+            ]
             : [.. _own.Features.Where(feature => Find(asked.Ignore, feature.Column) is null)];
 
     // A label that a job does not learn is no feature either.

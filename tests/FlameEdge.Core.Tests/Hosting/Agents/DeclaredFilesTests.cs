@@ -50,6 +50,7 @@ public sealed class DeclaredFilesTests : IDisposable
     [InlineData(Listed, """ "format": "own" """, "the format own")]
     [InlineData(Ignoring, """ "label": "state", "features": ["PRICE"] """, "the column 'PRICE'")]
     [InlineData(Ignoring, """ "label": "state", "features": [{ "category": "customer" }] """, "the column 'customer'")]
+    [InlineData(Ignoring, """ "label": "state", "categories": ["customer"] """, "the column 'customer'")]
     [InlineData(North, """ "label": "state", "rows": { "where": { "region": "south" } } """, "other rows")]
     [InlineData(Banded, """ "label": "price" """, "other bands of the label")]
     public void A_job_that_asks_for_more_is_refused(string declared, string asked, string excess)

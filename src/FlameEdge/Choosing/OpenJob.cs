@@ -1,0 +1,116 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Code;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
+using FlameEdge.Hosting;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Choosing;
+
+/// <summary>A job of <c>FromCsv</c> or <c>FromRows</c>. Its rows are read when it runs, so it gets its <see cref="TableChoice"/> then.</summary>
+/// <param name="Plan">Made the job.</param>
+/// <param name="Made">The job before the program changed it. What the program has replaced stays as it is.</param>
+internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
+{
+    /// <summary>False if the program has set the categories.</summary>
+    public bool ChoosesCategories { get; init; } = true;
+
+    /// <summary>False if the program has set the rounds.</summary>
+    public bool ChoosesTraining { get; init; } = true;
+
+    /// <summary>The job that releases up to 0.5.0 made from the same call, if it had another model. Their runs resume with it.</summary>
+    public CsvJob? Former { get; init; }
+
+    /// <summary>The job, marked as open.</summary>
+    public JobSpec Job => Made with { Origin = this };
+
+    /// <summary>Makes the job. Trees end when they stop improving.</summary>
+    /// <exception cref="TopologyException">The job is invalid.</exception>
+    public static OpenJob Of(CsvJob plan, string? encoding = null) =>
+        new(plan, (plan with { EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null }).Read(encoding));
+
+    /// <summary>Reads the rows of a job that comes from <see cref="Job"/>, and chooses.</summary>
+    /// <param name="fetched">Keeps rows from code for the run.</param>
+    /// <exception cref="DatasetException">The program's code has failed to give rows that the run needs.</exception>
+    public async Task<TableChoice> ChooseAsync(JobSpec job, FetchedSources fetched, CancellationToken cancellationToken)
+    {
+        foreach (var dataset in job.Datasets.Values.Where(static one => one.Source?.Code is not null))
+        {
+            await fetched.FetchAsync(dataset, cancellationToken);
+            if (job.Rounds.QuorumOf(job.Datasets.Count) >= job.Datasets.Count)
+            {
+                // The run cannot do without these rows, and would only call the failed code again.
+                fetched.Of<CopiedRows>(dataset.Source!); // Only datasets with a source get here.
+            }
+        }
+
+        return ReadingBudget.Within(null, () => TableChoice.Of(job, Read, ChoosesCategories, HasOpenTraining(job)), cancellationToken);
+
+        CsvTable Read(SourceSpec source, string path, CsvColumns columns) =>
+            source.Code is null
+                ? CsvTable.Read(source.Folder, path, columns, source.Csv)
+                : fetched.Of<CopiedRows>(source).Read(columns, source.Csv);
+    }
+
+    /// <summary>The job with a choice.</summary>
+    public JobSpec With(JobSpec job, TableChoice choice)
+    {
+        if (choice.Categories.Count > 0)
+        {
+            job = job with
+            {
+                Datasets = job.Datasets.ToDictionary(static one => one.Key, one => one.Value.WithCategories(choice.Categories)),
+            };
+        }
+
+        if (!choice.LacksClasses || !HasOpenTraining(job))
+        {
+            return job;
+        }
+
+        var stepping = (Plan with { TakesSingleSteps = true }).Read();
+        return job with
+        {
+            Training = stepping.Training,
+            Optimizer = stepping.Optimizer,
+            Rounds = job.Rounds with { Count = stepping.Rounds.Count, EarlyStop = stepping.Rounds.EarlyStop },
+        };
+    }
+
+    /// <summary>The job that a stored run began with, although its rows may favour another choice by now.</summary>
+    public JobSpec Resumed(JobSpec job, StoredRun run)
+    {
+        var hasOwnColumns = !ChoosesCategories || job.Datasets.Values.Any(static one => one.Source is not { Features: [], Categories: [] });
+        var categories = hasOwnColumns || run.Description is null ? [] : DescriptionStore.Parse(run.Description).Categories;
+        JobSpec[] jobs =
+        [
+            With(job, new(categories, LacksClasses: false)),
+            With(job, new(categories, LacksClasses: true)),
+            .. Formerly(job),
+        ];
+        return Array.Find(jobs, one => JobFingerprint.Of(Expansion.Expand(one)) == run.Fingerprint) ?? jobs[0];
+    }
+
+    private bool HasOpenTraining(JobSpec job) =>
+        ChoosesTraining
+        && !Plan.Model.IsTrees
+        && ReferenceEquals(job.Training, Made.Training)
+        && ReferenceEquals(job.Optimizer, Made.Optimizer)
+        && ReferenceEquals(job.Model, Made.Model)
+        && (job.Rounds.Count, job.Rounds.EarlyStop) == (Made.Rounds.Count, Made.Rounds.EarlyStop);
+
+    private JobSpec[] Formerly(JobSpec job) =>
+        Former?.Read() is { } former
+            ?
+            [
+                job with
+                {
+                    Model = former.Model,
+                    Training = former.Training,
+                    Rounds = job.Rounds == Made.Rounds ? former.Rounds : job.Rounds,
+                },
+            ]
+            : [];
+}

@@ -1,0 +1,6 @@
+namespace FlameEdge.Running;
+
+/// <summary>What a folder records about the run that it holds.</summary>
+/// <param name="Fingerprint">The <see cref="Hosting.JobFingerprint"/> of its job.</param>
+/// <param name="Description">The description of its data, as it is stored; null if it has none yet.</param>
+internal sealed record StoredRun(string? Fingerprint, byte[]? Description);
