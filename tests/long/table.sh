@@ -19,7 +19,7 @@ fleet-faults-300    table      release      fleet-faults with 300 fleets
 fleet-kills         kills      release      Kills the agents, the controller and the broker of a fleet
 halls               fleet      release      Twelve real agents in three halls: each aggregator runs in its hall
 kill-cases          kills      release      Kills with workers that stay away, and with a damaged disk
-leak-kills          kills      release      1,000 leaks during 200 cuts and kills reach the journal once, and the webhook
+leak-kills          kills      release      1,000 leaks in 200 cuts and kills: none is lost or counted twice
 live-pumps          table      release      200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
 live-vibration      live       release      Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      release      False alarms in five simulated weeks of fifty monitored machines

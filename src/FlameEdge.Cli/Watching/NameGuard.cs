@@ -7,7 +7,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>Finds another running gateway with this one's name, as after a folder was copied, and decides which of the two yields.</summary>
+/// <summary>Finds another running gateway with this one's name, as after a folder was copied, and decides which one yields.</summary>
 /// <remarks>
 /// A gateway posts its rank at its start and after each reconnect, and answers a weaker rank with its own. These messages are not
 /// retained, so a former run of the same gateway is never taken for another one.

@@ -3,7 +3,7 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt.Embedded;
 
-/// <summary>The subscriptions and retained messages of the embedded broker. Makes each receiver's copy of a message. Not thread-safe.</summary>
+/// <summary>The embedded broker's subscriptions and retained messages. Makes the receivers' copies of a message. Not thread-safe.</summary>
 internal sealed class BrokerRoutes
 {
     private readonly TopicTree<Dictionary<BrokerSession, Subscription>> _filters = new();

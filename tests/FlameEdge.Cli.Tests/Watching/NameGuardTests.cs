@@ -2,6 +2,7 @@ using FlameEdge.Cli.Watching;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Lines;
 
 namespace FlameEdge.Cli.Tests.Watching;
 
@@ -34,6 +35,35 @@ public sealed class NameGuardTests
     }
 
     [Fact]
+    public async Task Gateways_that_have_started_apart_meet_when_a_line_returns()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var farLine = new LineProxy(() => broker.Port);
+        await using var nearLine = new LineProxy(() => broker.Port);
+        await using var far = await Gateway.VisitAsync(
+            new() { Broker = new($"mqtt://127.0.0.1:{farLine.Port}") },
+            TimeProvider.System,
+            Token
+        );
+        await using var near = await Gateway.VisitAsync(
+            new() { Broker = new($"mqtt://127.0.0.1:{nearLine.Port}") },
+            TimeProvider.System,
+            Token
+        );
+        var earlier = new NameGuard(new("pi-3f9a", true), TimeProvider.System);
+        await using var first = await AnnounceAsync(earlier, far, farLine);
+        farLine.IsRefusing = true;
+        farLine.End();
+        var later = new NameGuard(new("pi-3f9a", true), TimeProvider.System);
+        await using var second = await AnnounceAsync(later, near, nearLine);
+
+        farLine.IsRefusing = false;
+        await Eventually.HoldsAsync(() => later.MustYield);
+
+        Assert.False(earlier.MustYield);
+    }
+
+    [Fact]
     public async Task A_gateway_does_not_yield_to_its_own_former_run()
     {
         await using var broker = await EmbeddedBroker.StartAsync(new());
@@ -43,6 +73,15 @@ public sealed class NameGuardTests
         await guard.CheckAsync(new() { Broker = broker.Uri }, Token);
 
         Assert.False(guard.MustYield);
+    }
+
+    // Returns when the broker has acknowledged the five messages of a start.
+    private static async Task<BackgroundLoop> AnnounceAsync(NameGuard guard, OperatorSession visit, LineProxy line)
+    {
+        var before = line.Count(PacketType.PubAck);
+        var loop = new BackgroundLoop(token => guard.RunAsync(visit.Session, token));
+        await Eventually.HoldsAsync(() => guard.MustYield || line.Count(PacketType.PubAck) >= before + 5);
+        return loop;
     }
 
     private static Task<OperatorSession> VisitAsync(EmbeddedBroker broker) =>
