@@ -65,6 +65,20 @@ public sealed class FolderTests : IDisposable
         Assert.Equal([6, 3], Scored(former));
     }
 
+    [Theory]
+    [InlineData(SampleRules.WholeFiles, 4, 5)]
+    [InlineData(SampleRules.Current, 4)]
+    public void An_autoencoder_scores_on_defects_only_in_a_run_of_an_older_version(int rules, params int[] scored)
+    {
+        Write("train/ok/1", "train/ok/2", "test/ok/4", "test/worn/5");
+        var dataset = Dataset with { Predicts = PredictionKind.Input, Source = _site.Source with { Predicts = PredictionKind.Input } };
+        var description = DataDescription.Of([new DatasetLoader().Survey(dataset)]) with { SampleRules = rules };
+
+        var held = new DatasetLoader().Load(dataset with { IsScored = true }, description).Rows;
+
+        Assert.Equal(scored, held.Features.ToArray().Select(static sample => (int)(sample * 128)).Distinct());
+    }
+
     [Fact]
     public void One_older_gateway_makes_all_use_its_rules()
     {

@@ -165,6 +165,21 @@ public sealed class CommonScaleTests : TemporaryFiles
     }
 
     [Fact]
+    public async Task The_aggregator_refuses_gateways_that_together_have_one_class()
+    {
+        var plan = Plan(TestJobs.Flat(Devices, s_rounds with { Patience = TimeSpan.FromSeconds(1) }, s_training));
+        plan = new(plan.Job with { Model = new() { Kind = "softmax" } }, plan.Workers);
+        foreach (var path in plan.Job.Datasets.Values.SelectMany(static dataset => dataset.Source!.Paths))
+        {
+            File.WriteAllText(path, File.ReadAllText(path).Replace("worn", "ok", StringComparison.Ordinal));
+        }
+
+        await Assert.ThrowsAnyAsync<FlameEdgeException>(() => RunApartAsync(plan, worker => new OwnFile(worker.Dataset)));
+
+        Assert.Contains(_faults, static fault => fault.Contains("only one class, 'ok'", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task With_secure_aggregation_no_sums_travel_and_the_remedy_is_named()
     {
         var plan = Plan(TestJobs.Flat(Devices, s_rounds with { Patience = TimeSpan.FromSeconds(1) }, s_training));
