@@ -55,12 +55,13 @@ internal static class DataRefusals
             ? DataDoubts.Lost(data)
             : null;
 
-    // A repeating job may get its second class later. Own code and Canoe sites may have a use for one class.
+    // Telemetry lists its classes, and people may add the second one later. Own code and Canoe sites may have a use for one class.
     private static string? OneOutput(JobSpec job, DescribedData data, DataReport[] reports)
     {
         var isPlain =
-            job is { Model.Kind: "softmax" or "mlp" or "cnn" or "lenet" or ModelSpec.TreesKind, Fleet.Repeat: null, Training.OwnLoss: null }
-            && job.Graph.Roles.All(static role => role.Program != Programs.Site);
+            job is { Model.Kind: "softmax" or "mlp" or "cnn" or "lenet" or ModelSpec.TreesKind, Training.OwnLoss: null }
+            && job.Graph.Roles.All(static role => role.Program != Programs.Site)
+            && Array.TrueForAll(reports, static report => report.NamedClasses is null);
         if (!isPlain || data.Description.Count != 1 || DataDoubts.OneClass(data) is not { } fault)
         {
             return null;
