@@ -4,7 +4,6 @@ using System.Security.Authentication;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using MQTTnet.Exceptions;
-using Polly.Timeout;
 
 namespace FlameEdge.Mqtt;
 
@@ -99,7 +98,7 @@ internal static class ConnectFault
 
     /// <summary>True if an attempt has run out of time.</summary>
     public static bool IsSilence(Exception cause) =>
-        cause is TimeoutException or TimeoutRejectedException or OperationCanceledException or MqttCommunicationTimedOutException
+        cause is TimeoutException or OperationCanceledException or MqttCommunicationTimedOutException
         || cause.InnerException is MqttCommunicationTimedOutException;
 
     /// <summary>The error for a broker that refused the connection. Waiting does not help.</summary>

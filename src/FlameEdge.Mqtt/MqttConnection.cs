@@ -34,6 +34,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private readonly TaskGroup _tasks;
     private readonly AsyncLock _nextToSend = new();
     private SemaphoreSlim _underWay = new(1);
+    private int _window = 1;
     private MqttQualityOfServiceLevel _subscribedQos = MqttQualityOfServiceLevel.AtLeastOnce;
     private Task _asking = Task.CompletedTask;
     private ConnectionEnd? _end;
@@ -142,6 +143,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     {
         IsOldVersion = attempt.Version != MqttProtocolVersion.V500;
         _watch.KeepAlive = options.KeepAlive;
+        _watch.IsPreparing = true;
         _wire.OpenTimeout = attempt.OpenTimeout;
 
         // A cluster replicates each subscription with QoS 1, and cannot make one while a node is away.
@@ -180,12 +182,11 @@ internal sealed class MqttConnection : IAsyncDisposable
             answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : int.MaxValue,
             profile.MaximumPacketBytes ?? int.MaxValue
         );
-        _underWay = new SemaphoreSlim(
-            Math.Min(
-                answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay,
-                profile.Window ?? MaximumUnderWay
-            )
+        _window = Math.Min(
+            answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay,
+            profile.Window ?? MaximumUnderWay
         );
+        _underWay = new SemaphoreSlim(_window);
 
         // Accept a shorter keep-alive from the broker. A longer one would only delay noticing a lost connection.
         if (
@@ -200,6 +201,9 @@ internal sealed class MqttConnection : IAsyncDisposable
         _tasks.Add(WatchAsync);
     }
 
+    /// <summary>Ends <see cref="ConnectionWatch.IsPreparing"/>.</summary>
+    public void EndPreparing() => _watch.IsPreparing = false;
+
     /// <summary>Subscribes to filters. The broker sends retained messages again, even if a filter was already subscribed.</summary>
     /// <exception cref="MqttRefusedException">The broker refuses one of the filters.</exception>
     public async Task SubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
@@ -213,19 +217,15 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>Subscribes to filters, and returns those that the broker refuses, with its reasons.</summary>
     public async Task<IReadOnlyList<RefusedFilter>> TrySubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
+        // Several requests are under way at once, because each would otherwise cost a round trip.
         List<RefusedFilter> refused = [];
-        foreach (var batch in filters.Chunk(FiltersPerSubscribe))
+        foreach (var requests in filters.Chunk(FiltersPerSubscribe).Chunk(_window))
         {
-            var subscribe = new MqttClientSubscribeOptionsBuilder();
-            foreach (var filter in batch)
-            {
-                subscribe.WithTopicFilter(filter, _subscribedQos, retainAsPublished: SeesRetainFlag && !IsOldVersion);
-            }
-
-            var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken), cancellationToken);
+            var answers = await Task.WhenAll(requests.Select(batch => RequestAsync(batch, cancellationToken)));
             refused.AddRange(
-                answer
-                    .Items.Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
+                answers
+                    .SelectMany(static answer => answer.Items)
+                    .Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
                     .Select(item => new RefusedFilter(item.TopicFilter.Topic, item.ResultCode))
             );
         }
@@ -356,6 +356,17 @@ internal sealed class MqttConnection : IAsyncDisposable
                 or MqttClientConnectResultCode.QuotaExceeded
                 or MqttClientConnectResultCode.ConnectionRateExceeded
                 or (MqttClientConnectResultCode)3;
+
+    private async Task<MqttClientSubscribeResult> RequestAsync(string[] filters, CancellationToken cancellationToken)
+    {
+        var subscribe = new MqttClientSubscribeOptionsBuilder();
+        foreach (var filter in filters)
+        {
+            subscribe.WithTopicFilter(filter, _subscribedQos, retainAsPublished: SeesRetainFlag && !IsOldVersion);
+        }
+
+        return await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken), cancellationToken);
+    }
 
     private async Task<MqttClientPublishResult> SendAsync(MqttApplicationMessage message)
     {

@@ -95,6 +95,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
                 SeesRetainFlag = SeesRetainFlag,
             },
             PrepareAsync,
+            time,
             logger
         )
         {

@@ -114,7 +114,7 @@ public sealed class MqttOptions
         set => _keepAlive = value;
     }
 
-    /// <summary>Longest time for one attempt to connect.</summary>
+    /// <summary>Longest time until the broker accepts a connection. Further attempts get up to three times as long.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Longest time for the first connection, with all attempts.</summary>

@@ -99,7 +99,6 @@ internal sealed partial class ConnectionKeeper(
                     DelayGenerator = attempt => ValueTask.FromResult<TimeSpan?>(pause(attempt.Outcome.Exception)),
                 }
             )
-            .AddTimeout(options.ConnectTimeout)
             .Build();
 
     /// <summary>The start timeout cuts the last attempt off, so an earlier attempt's error is more useful.</summary>
@@ -128,6 +127,7 @@ internal sealed partial class ConnectionKeeper(
         long? lostBefore = null;
         while (true)
         {
+            var readyAt = time.GetTimestamp();
             await UntilLostAsync(connection, connector.Left, stopping);
             current.Forget(connection);
             if (stopping.IsCancellationRequested)
@@ -146,7 +146,7 @@ internal sealed partial class ConnectionKeeper(
             await connection.DisposeAsync();
             if (!connection.IsClosed)
             {
-                var pause = Lose(connection, lostBefore);
+                var pause = Lose(connection, time.GetElapsedTime(readyAt), lostBefore);
                 lostBefore = time.GetTimestamp();
                 await Task.Delay(pause, time, stopping);
             }
@@ -201,7 +201,7 @@ internal sealed partial class ConnectionKeeper(
     }
 
     /// <summary>Notes why a connection was lost, and returns the pause before the next.</summary>
-    private TimeSpan Lose(MqttConnection connection, long? lostBefore)
+    private TimeSpan Lose(MqttConnection connection, TimeSpan lifetime, long? lostBefore)
     {
         if (connection.HasEndedOverRefusal)
         {
@@ -212,7 +212,7 @@ internal sealed partial class ConnectionKeeper(
         NetworkMetrics.Connection("lost");
         refusedTopics.Forget();
         var isTaken = name.IsLostToOther(connection.End.Kind, connection.Opened, lostBefore);
-        var pause = _policy.AfterLoss(isTaken ? LossKind.NameTaken : connection.End.Kind, time.GetElapsedTime(connection.Opened));
+        var pause = _policy.AfterLoss(isTaken ? LossKind.NameTaken : connection.End.Kind, lifetime);
         LastLoss = new ConnectionLoss(time.GetUtcNow(), isTaken ? $"another client uses the name {clientId}" : connection.End.Reason);
         if (!isTaken)
         {

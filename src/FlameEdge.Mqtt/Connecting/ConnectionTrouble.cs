@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using MQTTnet.Exceptions;
-using Polly.Timeout;
 
 namespace FlameEdge.Mqtt.Connecting;
 
@@ -21,7 +20,6 @@ internal static class ConnectionTrouble
                 or IOException
                 or OperationCanceledException
                 or TimeoutException
-                or TimeoutRejectedException
                 or ObjectDisposedException
                 or InvalidOperationException;
 }

@@ -36,9 +36,13 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     private int _busyChecks;
     private int _checksSinceReceived;
     private int _checksSinceSent;
+    private volatile bool _hasProgressed;
 
     /// <summary>The keep-alive period agreed with the broker; zero for none.</summary>
     public TimeSpan KeepAlive { get; set; }
+
+    /// <summary>True while a new connection subscribes. The broker's answers then wait behind its retained and queued messages.</summary>
+    public bool IsPreparing { get; set; }
 
     /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving { get; private set; }
@@ -93,6 +97,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>Records that a message or a part of one has arrived.</summary>
     public void Progressed()
     {
+        _hasProgressed = true;
         RecordReceived();
         progressed();
     }
@@ -153,6 +158,12 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         if (IsReceiving)
         {
             CountBusy();
+            return null;
+        }
+
+        if (IsPreparing && _hasProgressed)
+        {
+            _hasProgressed = false;
             return null;
         }
 

@@ -1,10 +1,12 @@
 using FlameEdge.Mqtt.Metering;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Makes the connections of one client, with the version of MQTT that the broker accepts.</summary>
+/// <remarks>Only the time until the broker's CONNACK is limited. After that, only silence ends an attempt.</remarks>
 /// <param name="options">The broker and the connection settings.</param>
 /// <param name="configure">Makes the options of the n-th connection in a version of MQTT.</param>
 /// <param name="create">Makes the n-th connection, not connected yet.</param>
@@ -15,12 +17,17 @@ internal sealed partial class Connector(
     Func<int, MqttProtocolVersion, ConnectAttempt> configure,
     Func<int, MqttConnection> create,
     Func<MqttConnection, CancellationToken, Task> prepare,
+    TimeProvider time,
     ILogger logger
 )
 {
     // A short timeout, because the next node may be available. If no node answers in time, the line is slow, and later passes wait longer.
     private static readonly TimeSpan s_openInFirstPass = TimeSpan.FromSeconds(2);
 
+    // The timeout grows in so many steps, and then starts again, so that a dead attempt always ends soon.
+    private const int TimeoutSteps = 3;
+
+    private readonly HostAddresses _addresses = new();
     private int _count;
     private int _misses;
 
@@ -29,6 +36,9 @@ internal sealed partial class Connector(
 
     /// <summary>Completes when the program has left the node of the last connection; null for a client that follows no other.</summary>
     public Task? Left { get; private set; }
+
+    // Another connection of the program may fill a slow line.
+    private TimeSpan Timeout => options.ConnectTimeout * (1 + ((_misses - 1) / (options.OtherBrokers.Count + 1) % TimeoutSteps));
 
     /// <summary>Leaves the present node of a cluster.</summary>
     public void Leave()
@@ -88,12 +98,15 @@ internal sealed partial class Connector(
     )
     {
         var connection = create(++_count);
+        using var deadline = new Deadline(Timeout, time, cancellationToken);
         try
         {
             var isFirstPass = options.OtherBrokers.Count > 0 && _misses <= options.OtherBrokers.Count + 1;
             var attempt = configure(connection.Number, version) with { OpenTimeout = isFirstPass ? s_openInFirstPass : null };
-            await connection.ConnectAsync(attempt, options, cancellationToken);
+            await _addresses.ChooseAsync(attempt.Options, deadline.Token);
+            await connection.ConnectAsync(attempt, options, deadline.Token);
             await prepare(connection, cancellationToken);
+            connection.EndPreparing();
             NetworkMetrics.Connection("connected");
             return connection;
         }
@@ -102,8 +115,16 @@ internal sealed partial class Connector(
             NetworkMetrics.Connection(exception is MqttRefusedException or CredentialsException ? "refused" : "failed");
 
             // After a timeout, the library reports a closed connection. Report the timeout instead.
-            failed(cancellationToken.IsCancellationRequested ? new TimeoutException("no answer", exception) : exception);
+            var timeout = new TimeoutException("no answer", exception);
+            var isUnanswered = deadline.IsOver && connection.Answer is null;
+            failed(isUnanswered || cancellationToken.IsCancellationRequested ? timeout : exception);
+            _addresses.NoteFailure(isUnanswered);
             await connection.DisposeAsync();
+            if (isUnanswered)
+            {
+                throw timeout;
+            }
+
             throw;
         }
     }

@@ -11,14 +11,19 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSet, Random random)
 {
     /// <summary>
-    /// A connection that lasts this long counts as a success. If this were longer, a broker that restarts every 30 s would starve its
-    /// clients.
+    /// A connection that lasts this long counts as a success. A broker that rejects one of its first requests ends it sooner.
     /// </summary>
-    public static readonly TimeSpan Proved = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Proved = TimeSpan.FromSeconds(2);
 
-    // 1,000 connections that come back evenly within 7 s are about 140 a second.
-    private static readonly (TimeSpan Least, TimeSpan Most) s_thrownOut = (TimeSpan.Zero, TimeSpan.FromSeconds(7));
-    private static readonly (TimeSpan Least, TimeSpan Most) s_lineFailed = (TimeSpan.Zero, TimeSpan.FromSeconds(0.5));
+    // So many connections in a row may end early before the pauses grow.
+    private const int ForgivenLosses = 2;
+
+    // These attempts outlast a cut of a few seconds. After them, 1,000 connections make about 110 attempts a second.
+    private const int EarlyAttempts = 4;
+
+    private static readonly (TimeSpan Least, TimeSpan Most) s_first = (TimeSpan.Zero, TimeSpan.FromSeconds(1));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_early = (TimeSpan.FromSeconds(0.75), TimeSpan.FromSeconds(1.5));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_spreading = (TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(9));
     private static readonly (TimeSpan Least, TimeSpan Most) s_further = (TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(12));
     private static readonly (TimeSpan Least, TimeSpan Most) s_longest = (TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(60));
     private static readonly (TimeSpan Least, TimeSpan Most) s_nextNode = (TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(1));
@@ -56,16 +61,10 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
             return kind == LossKind.NameTaken ? atMost : Grown();
         }
 
-        if (kind != LossKind.NameTaken && TakeQuick())
-        {
-            return Within((TimeSpan.Zero, s_nextNode.Most));
-        }
-
         return Within(
             kind == LossKind.NameTaken ? s_longest
-            : _unproved > 0 ? Doubled()
-            : kind == LossKind.Line ? s_lineFailed
-            : s_thrownOut
+            : TakeQuick() || _unproved <= ForgivenLosses ? s_first
+            : Doubled()
         );
     }
 
@@ -75,7 +74,17 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     {
         _refusals = isRefused ? _refusals + 1 : 0;
         _attempts++;
-        return isSet ? Grown() : Within(TakeQuick() ? s_nextNode : Doubled());
+        if (isSet)
+        {
+            return Grown();
+        }
+
+        return Within(
+            TakeQuick() ? s_nextNode
+            : isRefused || _unproved > ForgivenLosses || _attempts > EarlyAttempts + 1 ? Doubled()
+            : _attempts <= EarlyAttempts ? s_early
+            : s_spreading
+        );
     }
 
     private bool TakeQuick()
@@ -88,7 +97,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     // Only short-lived connections and refusals double the pause. A broker's outage must not delay its clients' return.
     private (TimeSpan Least, TimeSpan Most) Doubled()
     {
-        var factor = 1 << Math.Clamp(Math.Max(_unproved, _refusals) - 1, 0, 3);
+        var factor = 1 << Math.Clamp(Math.Max(_unproved - ForgivenLosses, _refusals) - 1, 0, 3);
         var least = s_further.Least * factor;
         var most = s_further.Most * factor;
         return most < s_longest.Most ? (least, most) : s_longest;
