@@ -8,14 +8,18 @@ public sealed class ReconnectPolicyTests
     private const int Seeds = 500;
 
     private static readonly TimeSpan s_long = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_short = TimeSpan.FromSeconds(9.9);
+    private static readonly TimeSpan s_short = TimeSpan.FromSeconds(1.9);
 
     [Fact]
-    public void Clients_that_the_broker_threw_out_come_back_evenly_within_7_s() =>
-        AssertWithin(0, 7, policy => policy.AfterLoss(LossKind.Broker, s_long));
+    public void The_first_attempt_comes_within_a_second_however_the_connection_ended()
+    {
+        AssertWithin(0, 1, policy => policy.AfterLoss(LossKind.Broker, s_long));
+        AssertWithin(0, 1, policy => policy.AfterLoss(LossKind.Line, s_short));
+    }
 
     [Fact]
-    public void A_client_whose_line_failed_comes_back_at_once() => AssertWithin(0, 0.5, policy => policy.AfterLoss(LossKind.Line, s_long));
+    public void After_a_cut_of_2_s_every_client_is_back_within_1_5_s() =>
+        Assert.All(Enumerable.Range(0, Seeds), seed => Assert.InRange(AttemptsOf(Default(seed), outage: 2)[^1], 2, 3.5));
 
     [Fact]
     public void Further_attempts_come_every_6_to_12_s_however_long_the_outage_lasts() => AssertWithin(6, 12, policy =>
@@ -30,12 +34,13 @@ public sealed class ReconnectPolicyTests
         });
 
     [Theory]
-    [InlineData(1, 6, 12)]
-    [InlineData(2, 12, 24)]
-    [InlineData(3, 24, 48)]
-    [InlineData(4, 30, 60)]
+    [InlineData(2, 0, 1)]
+    [InlineData(3, 6, 12)]
+    [InlineData(4, 12, 24)]
+    [InlineData(5, 24, 48)]
+    [InlineData(6, 30, 60)]
     [InlineData(1000, 30, 60)]
-    public void Connections_that_end_within_10_s_double_the_pause_up_to_a_minute(int losses, double least, double most) =>
+    public void Connections_that_end_within_2_s_double_the_pause_up_to_a_minute(int losses, double least, double most) =>
         AssertWithin(least, most, policy =>
         {
             for (var loss = 1; loss < losses; loss++)
@@ -64,7 +69,7 @@ public sealed class ReconnectPolicyTests
         });
 
     [Fact]
-    public void A_connection_that_lasted_10_s_forgets_earlier_losses() => AssertWithin(0, 7, policy =>
+    public void A_connection_that_lasted_2_s_forgets_earlier_losses() => AssertWithin(0, 1, policy =>
         {
             policy.AfterLoss(LossKind.Broker, s_short);
             policy.AfterLoss(LossKind.Broker, s_short);
@@ -93,27 +98,19 @@ public sealed class ReconnectPolicyTests
     [InlineData(10)]
     [InlineData(60)]
     [InlineData(600)]
-    public void A_thousand_connections_are_back_within_15_s_of_the_brokers_return_with_at_most_200_connects_a_second(double outage)
+    public void A_thousand_connections_are_back_within_15_s_of_the_brokers_return_and_slow_down_to_200_connects_a_second(double outage)
     {
         List<double> attempts = [],
             returns = [];
         var seeds = new Random(1);
         for (var client = 0; client < 1000; client++)
         {
-            var policy = Default(seeds.Next());
-            var at = policy.AfterLoss(LossKind.Broker, s_long).TotalSeconds;
-            attempts.Add(at);
-            while (at < outage)
-            {
-                at += policy.AfterFailure().TotalSeconds;
-                attempts.Add(at);
-            }
-
-            returns.Add(at);
+            attempts.AddRange(AttemptsOf(Default(seeds.Next()), outage));
+            returns.Add(attempts[^1]);
         }
 
         Assert.InRange(returns.Max() - outage, 0, 15);
-        Assert.InRange(attempts.CountBy(Math.Floor).Max(second => second.Value), 1, 200);
+        Assert.All(attempts.CountBy(Math.Floor), second => Assert.InRange(second.Value, 1, second.Key < 7 ? 1200 : 200));
     }
 
     [Fact]
@@ -125,9 +122,22 @@ public sealed class ReconnectPolicyTests
         TimeSpan[] pauses = [policy.AfterLoss(LossKind.Broker, s_long), .. Enumerable.Range(0, 6).Select(_ => policy.AfterFailure())];
 
         Assert.Equal([true, true, true, true, true, true, false], pauses.Select(pause => pause <= quick));
+        policy.AfterLoss(LossKind.Broker, s_short);
+        policy.AfterLoss(LossKind.Broker, s_short);
         Assert.True(policy.AfterLoss(LossKind.Broker, s_short) > quick);
         Assert.True(policy.AfterLoss(LossKind.NameTaken, s_long) > quick);
         Assert.True(policy.AfterLoss(LossKind.Broker, s_long) <= quick);
+    }
+
+    private static List<double> AttemptsOf(ReconnectPolicy policy, double outage)
+    {
+        List<double> attempts = [policy.AfterLoss(LossKind.Broker, s_long).TotalSeconds];
+        while (attempts[^1] < outage)
+        {
+            attempts.Add(attempts[^1] + policy.AfterFailure().TotalSeconds);
+        }
+
+        return attempts;
     }
 
     private static ReconnectPolicy Default(int seed) =>
