@@ -116,6 +116,7 @@ internal static class StateLoss
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
             Live.Journal.OwnJournal.Collection => "the start of the agent's alarms about itself",
             MonitorStore.Datasets => "notes and acknowledgements under 'all'",
+            MonitorStore.Marks => "the record of the last readings, so their alarms may come again",
             LastAnswers.Collection => "the way to undo the last answers",
             "live_questions" => "the record of questions",
             "live_models" => "the models of jobs, which the controller sends again",

@@ -34,6 +34,14 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     public ConnectAttempt Resuming(string clientId) =>
         Build(clientId, MqttProtocolVersion.V311, static builder => builder.WithCleanStart(false));
 
+    /// <summary>Builds a connection without a last will, whose session lasts for the given time. MQTT 3.1.1 has no such limit.</summary>
+    public ConnectAttempt Keeping(string clientId, MqttProtocolVersion version, TimeSpan expiry, ushort window) =>
+        Build(clientId, version, builder =>
+            version == MqttProtocolVersion.V500
+                ? builder.WithCleanStart(false).WithSessionExpiryInterval((uint)expiry.TotalSeconds).WithReceiveMaximum(window)
+                : builder.WithCleanStart(false)
+        );
+
     /// <summary>Builds a connection with a last will and a persistent session.</summary>
     /// <param name="isFirst">True for the first connection of a run that needs nothing of a former session.</param>
     public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) =>

@@ -39,6 +39,9 @@ internal sealed class FeedQueue
     /// <summary>The waiting messages. Pass each one that is read to <see cref="Taken"/>.</summary>
     public ChannelReader<TopicMessage> Reader => _messages.Reader;
 
+    /// <summary>True if the queue is half full. A backlog then waits at the broker.</summary>
+    public bool IsCrowded => Reader.Count > MaxMessages / 2 || Volatile.Read(ref _bytes) > MaxBytes / 2;
+
     /// <summary>Counts a message as lost if there is no room for it. Its bytes then need no copy.</summary>
     public bool Refuses(long payloadBytes)
     {
@@ -56,7 +59,12 @@ internal sealed class FeedQueue
     public void Add(TopicMessage message)
     {
         Interlocked.Add(ref _bytes, BytesOf(message));
-        _messages.Writer.TryWrite(message);
+        message.Receipt?.Hold();
+        if (!_messages.Writer.TryWrite(message))
+        {
+            Drop(message);
+        }
+
         while (!KeepsSmall && IsFull() && Reader.TryRead(out var oldest))
         {
             Drop(oldest);
@@ -65,6 +73,16 @@ internal sealed class FeedQueue
 
     /// <summary>Ends the queue. Its reader gets the waiting messages, and then the error.</summary>
     public void Fail(Exception error) => _messages.Writer.TryComplete(error);
+
+    /// <summary>Ends the queue, and drops its messages.</summary>
+    public void Close()
+    {
+        _messages.Writer.TryComplete();
+        while (Reader.TryRead(out var message))
+        {
+            Drop(message);
+        }
+    }
 
     /// <summary>Records that a message was read. Returns it with the number of messages that were dropped before it.</summary>
     public TopicMessage Taken(TopicMessage message)
@@ -79,6 +97,7 @@ internal sealed class FeedQueue
     {
         Interlocked.Add(ref _bytes, -BytesOf(message));
         Interlocked.Increment(ref _lost);
+        message.Receipt?.Release();
         if (_name is not null)
         {
             Queues.CountDrop(_name);

@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Exceptions;
@@ -86,6 +87,13 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     /// <summary>True to get each message with its sender's retain flag, also one that is sent now. It needs MQTT 5.</summary>
     public bool SeesRetainFlag { get; init; }
+
+    /// <inheritdoc cref="WireAdapter.Receipts"/>
+    public PacketReceipts? Receipts
+    {
+        get => _wire.Receipts;
+        init => _wire.Receipts = value;
+    }
 
     /// <summary>The number of this connection within its link, from 1.</summary>
     public int Number { get; }
@@ -175,6 +183,10 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
 
         Answer = answer;
+        if (!answer.IsSessionPresent)
+        {
+            Receipts?.EndBacklog();
+        }
 
         // The library reports 0 if the broker announces no limit, as always in MQTT 3.1.1. The profile may have one.
         var profile = options.Profile;
@@ -308,6 +320,15 @@ internal sealed class MqttConnection : IAsyncDisposable
         if (_asking.IsCompleted)
         {
             _asking = _tasks.Start(AskAsync);
+        }
+    }
+
+    /// <summary>Sends the acknowledgements that are due, without waiting. A failure ends the connection.</summary>
+    public void Acknowledge()
+    {
+        if (Receipts?.Oldest is { IsDue: true })
+        {
+            _tasks.Add(_wire.AcknowledgeAsync);
         }
     }
 

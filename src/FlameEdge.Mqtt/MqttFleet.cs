@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -46,9 +47,12 @@ internal sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerF
         }
     }
 
-    /// <summary>The sensors' messages that an agent receives.</summary>
-    public async Task<ITopicFeed> FeedOfAsync(AgentId agent, CancellationToken cancellationToken) =>
-        (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Feed;
+    /// <summary>The sensors' messages that an agent receives during this run.</summary>
+    public async Task<IDatasetFeed> FeedOfAsync(AgentId agent, CancellationToken cancellationToken)
+    {
+        var session = (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session;
+        return session.Sensors ??= new SensorFeed(options, agent, time, session.Logger);
+    }
 
     /// <summary>Disconnects all agents.</summary>
     public async ValueTask DisposeAsync()
@@ -58,6 +62,7 @@ internal sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerF
         {
             await agent.Backend.DisposeAsync();
             await agent.Direct.DisposeAsync();
+            await (agent.Session.Sensors?.DisposeAsync() ?? default);
             await agent.Session.DisposeAsync();
         }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using MQTTnet;
@@ -88,12 +89,14 @@ internal sealed partial class MqttLink : IAsyncDisposable
             clientId,
             options,
             configure,
-            number => new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed)
-            {
-                Limit = _limit,
-                Busy = () => Busy?.Invoke(),
-                SeesRetainFlag = SeesRetainFlag,
-            },
+            number =>
+                Newest = new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed)
+                {
+                    Receipts = NextReceipts?.Invoke(),
+                    Limit = _limit,
+                    Busy = () => Busy?.Invoke(),
+                    SeesRetainFlag = SeesRetainFlag,
+                },
             PrepareAsync,
             time,
             logger
@@ -145,6 +148,12 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     /// <inheritdoc cref="MqttConnection.SeesRetainFlag"/>
     public bool SeesRetainFlag { get; init; }
+
+    /// <summary>Makes the <see cref="MqttConnection.Receipts"/> of each connection; null to acknowledge each packet at once.</summary>
+    public Func<PacketReceipts>? NextReceipts { get; set; }
+
+    /// <summary>The last connection that was begun, even if it is not ready; null before the first.</summary>
+    public MqttConnection? Newest { get; private set; }
 
     /// <inheritdoc cref="ConnectionWatch.SlowBytes"/>
     public long SlowBytes => _current.Live?.SlowBytes ?? 0;
@@ -210,6 +219,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
         var still = _subscriptions.StillHeld(held);
         return UntilDoneAsync(connection => connection.SubscribeAsync(still, cancellationToken), cancellationToken);
     }
+
+    /// <summary>Stops renewing subscriptions, but leaves them at the broker.</summary>
+    public void Release(IReadOnlyCollection<string> held) => _subscriptions.Release(held);
+
+    /// <summary>Ends subscriptions that are not held, across reconnects.</summary>
+    public Task DropAsync(IReadOnlyCollection<string> filters, CancellationToken cancellationToken) =>
+        UntilDoneAsync(connection => connection.UnsubscribeAsync(filters, cancellationToken), cancellationToken);
 
     /// <summary>Releases subscriptions. Filters that other callers still hold stay subscribed.</summary>
     public async Task UnsubscribeAsync(IReadOnlyCollection<string> removed, CancellationToken cancellationToken)

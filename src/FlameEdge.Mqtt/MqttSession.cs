@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Mqtt.Renewal;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Topology;
@@ -120,13 +121,13 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         _watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
         _signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, _signer, time);
-        _feed = new MqttTopicFeed(Bulk, Short);
-        Bulk.OnRefusal(_feed.Fail);
+        _feed = new MqttTopicFeed(Bulk);
+        Bulk.OnRefusal(_feed.Routes.Fail);
         _obstacles = new(Control, Bulk, _channels);
-        Own = new MqttTopicFeed(Bulk, Short, "notices");
+        Own = new MqttTopicFeed(Bulk, "notices");
         _live = new MqttLiveBoard(this);
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
-        _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own, _feed);
+        _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes, _feed.Routes);
     }
 
     /// <summary>The name of the agent.</summary>
@@ -141,7 +142,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Messages about live data.</summary>
     public ILiveBoard Live => _live;
 
-    /// <summary>Messages on topics outside FlameEdge, such as those of sensors.</summary>
+    /// <summary>Messages on topics outside FlameEdge, while the connection lasts.</summary>
     public ITopicFeed Feed => _feed;
 
     /// <summary>Publishes on a topic outside FlameEdge, as a sensor would. Completes when the broker has the message.</summary>
@@ -153,8 +154,11 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>True while the broker is connected.</summary>
     public bool IsConnected => Control.IsConnected;
 
-    /// <summary>True while messages of <see cref="Feed"/> can arrive.</summary>
-    public bool IsListening => Bulk.IsConnected;
+    /// <inheritdoc cref="SessionObstacles.IsSettled"/>
+    public bool IsSettled => _obstacles.IsSettled;
+
+    /// <summary>The agent's connections for the sensors at this broker; null for none.</summary>
+    public SensorFeed? Sensors { get; set; }
 
     /// <inheritdoc/>
     /// <summary>Time since the last message of the broker.</summary>
@@ -168,12 +172,12 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     public string? Alert =>
         _name.IsDisputed
             ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
-            : _obstacles.Any;
+            : _obstacles.Any ?? Sensors?.Refusal;
 
     public string? Obstacle => _obstacles.OfWorkers;
 
     /// <summary>Bytes over the broker since the session began.</summary>
-    public MqttTraffic Traffic => new(Control.Traffic.Sent + Bulk.Traffic.Sent, Control.Traffic.Received + Bulk.Traffic.Received);
+    public MqttTraffic Traffic => MqttTraffic.Sum([Control.Traffic, Bulk.Traffic, Sensors?.Traffic ?? default]);
 
     /// <summary>Bytes to and from other agents without the broker, since the session began.</summary>
     public MqttTraffic DirectTraffic => _direct?.Traffic ?? default;

@@ -13,6 +13,10 @@ internal readonly record struct MqttTraffic(long Sent, long Received)
 {
     /// <summary>The sum of sent and received bytes.</summary>
     public long Bytes => Sent + Received;
+
+    /// <summary>The traffic of several connections.</summary>
+    public static MqttTraffic Sum(IEnumerable<MqttTraffic> parts) =>
+        parts.Aggregate(default(MqttTraffic), static (sum, one) => new(sum.Sent + one.Sent, sum.Received + one.Received));
 }
 
 /// <summary>Counts <see cref="MqttTraffic"/>; thread-safe.</summary>

@@ -5,10 +5,11 @@ using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using MQTTnet;
+using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A connection beside an agent's session. It reconnects by itself, and leaves no session at the broker.</summary>
+/// <summary>A connection beside an agent's session. It reconnects by itself.</summary>
 internal abstract class SideConnection : IAsyncDisposable
 {
     // After a restart of its broker, a connection is back within this time.
@@ -31,9 +32,9 @@ internal abstract class SideConnection : IAsyncDisposable
             id,
             options,
             new NameClaim(time),
-            (number, version) => _connects.Passing(id, version, WillOf(number)),
+            (number, version) => AttemptOf(_connects, id, version, number),
             static () => { },
-            static _ => Task.CompletedTask,
+            PrepareAsync,
             () => Connected?.Invoke(),
             Take,
             time,
@@ -42,6 +43,7 @@ internal abstract class SideConnection : IAsyncDisposable
         {
             SeesRetainFlag = seesRetain,
         };
+        Commands = new ShortConnections(options, _connects, id, () => Link.Version);
         _credentials = new(_connects.Credentials, options, Link.RenewAsync, time, logger);
     }
 
@@ -50,10 +52,16 @@ internal abstract class SideConnection : IAsyncDisposable
 
     public MqttLink Link { get; }
 
+    /// <summary>Opens short connections, because a broker may end one that sends a forbidden command.</summary>
+    public ShortConnections Commands { get; }
+
     /// <summary>Called when a new connection may be used.</summary>
     public Action? Connected { get; set; }
 
     protected MqttOptions Options { get; }
+
+    /// <summary>Work that ends before the connection closes.</summary>
+    protected TaskGroup Tasks => _tasks;
 
     /// <summary>Connects, and keeps connected from then on, also when its credentials change. After a failure, call it again.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses the login.</exception>
@@ -83,7 +91,12 @@ internal abstract class SideConnection : IAsyncDisposable
     /// <summary>Why the start failed; otherwise <paramref name="loss"/>, unless the loss is still short.</summary>
     protected string? FaultOf(string? loss) => _startFault ?? (Link.Lasted >= s_shortLoss ? loss : null);
 
-    protected ShortConnections ShortConnectionsOf(string id) => new(Options, _connects, id, () => Link.Version);
+    /// <summary>The options of the n-th connection. By default it leaves no session at the broker.</summary>
+    protected virtual ConnectAttempt AttemptOf(ClientOptionsBuilder connects, string id, MqttProtocolVersion version, int connection) =>
+        connects.Passing(id, version, WillOf(connection));
+
+    /// <summary>Runs on a new connection before other callers may use it.</summary>
+    protected virtual Task PrepareAsync(MqttConnection connection) => Task.CompletedTask;
 
     /// <summary>The last will of the n-th connection; null for none.</summary>
     protected virtual (string Topic, byte[] Message)? WillOf(int connection) => null;

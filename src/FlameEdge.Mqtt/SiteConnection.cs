@@ -21,7 +21,6 @@ internal sealed class SiteConnection : SideConnection
     private const int LongestRequest = 4096;
 
     private readonly string _session = Guid.NewGuid().ToString("N")[..12];
-    private readonly ShortConnections _short;
     private readonly bool _isPresent;
 
     /// <param name="isPresent">True to receive requests and to leave a last will; false for a connection that only deletes.</param>
@@ -30,7 +29,6 @@ internal sealed class SiteConnection : SideConnection
     {
         Agent = agent;
         _isPresent = isPresent;
-        _short = ShortConnectionsOf($"{agent}_{Run}");
         Link.Hold(isPresent ? [Topics.AnyLive(agent, LiveKind.Command), Topics.AnyLive(agent, LiveKind.Answer)] : []);
     }
 
@@ -51,7 +49,7 @@ internal sealed class SiteConnection : SideConnection
 
     /// <summary>Reads the agent's retained messages of some kinds, as far as the broker allows it.</summary>
     public Task<IReadOnlyList<LiveMessage>> FindRetainedAsync(IEnumerable<LiveKind> kinds, CancellationToken cancellationToken) =>
-        RetainedLive.FindAsync(_short, Topics, Agent, [.. kinds.Select(kind => Topics.AnyLive(Agent, kind))], cancellationToken);
+        RetainedLive.FindAsync(Commands, Topics, Agent, [.. kinds.Select(kind => Topics.AnyLive(Agent, kind))], cancellationToken);
 
     protected override (string Topic, byte[] Message)? WillOf(int connection) =>
         _isPresent ? (Topics.Alive(Agent), SignOf(connection, AliveNote.Lost)) : null;

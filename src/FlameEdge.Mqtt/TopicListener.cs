@@ -13,9 +13,8 @@ internal sealed class TopicListener : SideConnection
     private TopicListener(MqttOptions options, string login, TimeProvider time)
         : base(options, new(login), Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)), time, NullLogger.Instance)
     {
-        var commands = ShortConnectionsOf(login);
-        Own = new(Link, commands);
-        Others = new(Link, commands);
+        Own = new(Link);
+        Others = new(Link);
     }
 
     /// <summary>The messages on FlameEdge's topics.</summary>
@@ -54,5 +53,6 @@ internal sealed class TopicListener : SideConnection
         }
     }
 
-    protected override void Take(MqttApplicationMessage message) => (Topics.Read(message.Topic) is null ? Others : Own).Take(message);
+    protected override void Take(MqttApplicationMessage message) =>
+        (Topics.Read(message.Topic) is null ? Others : Own).Routes.Take(message);
 }

@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using FlameEdge.Files;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Adapter;
@@ -44,6 +45,9 @@ internal sealed class WireAdapter(
     public const int LargestPooledBytes = 2 * 1024 * 1024;
 
     private const int PublishType = 3;
+    private const int DuplicateFlag = 8;
+
+    private static readonly TimeSpan s_crowdedPause = TimeSpan.FromMilliseconds(10);
 
     private readonly AsyncLock _writing = new();
     private readonly byte[] _small = new byte[SmallBytes];
@@ -51,6 +55,7 @@ internal sealed class WireAdapter(
     private byte[] _leading = new byte[512];
     private int _start;
     private int _end;
+    private int _isSendingDue;
     private volatile bool _isDisposed;
 
     public long BytesReceived { get; private set; }
@@ -69,6 +74,9 @@ internal sealed class WireAdapter(
 
     /// <summary>Longest time for <see cref="ConnectAsync"/>.</summary>
     public TimeSpan OpenTimeout { get; init; } = Timeout.InfiniteTimeSpan;
+
+    /// <summary>Holds each acknowledgement back until the message is read; null to send it at once.</summary>
+    public PacketReceipts? Receipts { get; init; }
 
     public async Task ConnectAsync(CancellationToken cancellationToken)
     {
@@ -105,6 +113,11 @@ internal sealed class WireAdapter(
             if (!FixedHeader.TryRead(_small.AsSpan(_start, _end - _start), out var header))
             {
                 await AcknowledgeAsync(cancellationToken);
+                while (Receipts is { IsBacklog: true } receipts && receipts.IsCrowded())
+                {
+                    await Task.Delay(s_crowdedPause, TimeProvider.System, cancellationToken);
+                }
+
                 if (!await FillAsync(cancellationToken))
                 {
                     return null;
@@ -178,9 +191,35 @@ internal sealed class WireAdapter(
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         var encoded = formatter.Encode(packet);
         watch.Writes(identifier);
+        if (packet is MqttPingReqPacket)
+        {
+            Receipts?.NotePing();
+        }
+
         await WriteAsync(encoded, cancellationToken);
         watch.Wrote(identifier);
         formatter.Cleanup();
+    }
+
+    /// <summary>Sends the acknowledgements that are due, in one write. Any thread may call it if there are <see cref="Receipts"/>.</summary>
+    public async ValueTask AcknowledgeAsync(CancellationToken cancellationToken)
+    {
+        var isDue = Receipts is null ? _acknowledgements.WrittenCount > 0 : Receipts.Oldest is { IsDue: true };
+        if (!isDue || Interlocked.Exchange(ref _isSendingDue, 1) == 1)
+        {
+            return;
+        }
+
+        using var held = await _writing.EnterAsync(cancellationToken);
+        Interlocked.Exchange(ref _isSendingDue, 0);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        Receipts?.WriteDue(_acknowledgements);
+        if (_acknowledgements.WrittenCount > 0)
+        {
+            BytesSent += _acknowledgements.WrittenCount;
+            await channel.WriteAsync(new ReadOnlySequence<byte>(_acknowledgements.WrittenMemory), true, cancellationToken);
+            _acknowledgements.ResetWrittenCount();
+        }
     }
 
     // Null for a packet that is beyond the limit, or for which no memory is left. It must not end the connection.
@@ -214,21 +253,18 @@ internal sealed class WireAdapter(
             {
                 watch.Answered(((MqttPacketWithIdentifier)packet).PacketIdentifier);
             }
+            else if (packet is MqttPingRespPacket)
+            {
+                Receipts?.NoteAnswer();
+            }
 
             return packet;
         }
 
         var topicBytes = Require(body, 2) ? BinaryPrimitives.ReadUInt16BigEndian(body) : 0;
-        var at = 2 + topicBytes;
+        var at = 2 + topicBytes + (quality > 0 ? 2 : 0);
         Require(body, at);
         var topic = Encoding.UTF8.GetString(body.AsSpan(2, topicBytes));
-        if (quality > 0)
-        {
-            Require(body, at + 2);
-            Note(body.AsSpan(at, 2));
-            at += 2;
-        }
-
         if (formatter.ProtocolVersion == MqttProtocolVersion.V500)
         {
             // Skip the message's properties, which FlameEdge does not use.
@@ -237,15 +273,19 @@ internal sealed class WireAdapter(
         }
 
         watch.Progressed();
-        received(
-            new MqttApplicationMessage
-            {
-                Topic = topic,
-                Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // Every segment here has an array.
-                Retain = (header.First & 1) != 0,
-                QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
-            }
-        );
+        var message = new MqttApplicationMessage
+        {
+            Topic = topic,
+            Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // Every segment here has an array.
+            Retain = (header.First & 1) != 0,
+            QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
+        };
+        received(message);
+        if (quality > 0)
+        {
+            Note(header, body.AsSpan(2 + topicBytes), message);
+        }
+
         return null;
     }
 
@@ -254,26 +294,16 @@ internal sealed class WireAdapter(
             ? true
             : throw new MqttProtocolViolationException($"the broker sends a message of {body.Count} bytes whose header is incomplete");
 
-    private void Note(ReadOnlySpan<byte> identifier)
+    private void Note(FixedHeader header, ReadOnlySpan<byte> identifier, MqttApplicationMessage? message)
     {
-        ReadOnlySpan<byte> head = [(byte)((int)MqttControlPacketType.PubAck << 4), 2];
-        _acknowledgements.Write(head);
-        _acknowledgements.Write(identifier);
-    }
-
-    /// <summary>Acknowledges all delivered messages in one write, before waiting for more.</summary>
-    private async ValueTask AcknowledgeAsync(CancellationToken cancellationToken)
-    {
-        if (_acknowledgements.WrittenCount == 0)
+        var number = BinaryPrimitives.ReadUInt16BigEndian(identifier);
+        if (Receipts is null)
         {
+            PacketReceipts.Write(_acknowledgements, number);
             return;
         }
 
-        using var held = await _writing.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(_isDisposed, this);
-        BytesSent += _acknowledgements.WrittenCount;
-        await channel.WriteAsync(new ReadOnlySequence<byte>(_acknowledgements.WrittenMemory), true, cancellationToken);
-        _acknowledgements.ResetWrittenCount();
+        Receipts.Take(message, number, isAgain: (header.First & DuplicateFlag) != 0);
     }
 
     /// <summary>
@@ -302,7 +332,7 @@ internal sealed class WireAdapter(
         skipped(Encoding.UTF8.GetString(_small, _start + 2, topicBytes), header.BodyBytes);
         if ((header.First & 6) != 0)
         {
-            Note(_small.AsSpan(_start + 2 + topicBytes, 2));
+            Note(header, _small.AsSpan(_start + 2 + topicBytes), message: null);
         }
 
         for (var left = header.BodyBytes; ; )
@@ -343,11 +373,7 @@ internal sealed class WireAdapter(
         _small.AsSpan(_start, have).CopyTo(large);
         _start = 0;
         _end = 0;
-        if (_acknowledgements.WrittenCount > 0)
-        {
-            await AcknowledgeAsync(cancellationToken);
-        }
-
+        await AcknowledgeAsync(cancellationToken);
         while (have < bytes)
         {
             var read = await channel.ReadAsync(large, have, bytes - have, cancellationToken);

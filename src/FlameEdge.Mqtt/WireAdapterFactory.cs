@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Mqtt.Sensors;
 using MQTTnet;
 using MQTTnet.Adapter;
 using MQTTnet.Channel;
@@ -22,9 +23,13 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
 
     // The library owns the adapter.
     private Func<MqttPacket, CancellationToken, Task>? _send;
+    private Func<CancellationToken, ValueTask>? _acknowledge;
 
     /// <inheritdoc cref="ConnectAttempt.OpenTimeout"/>
     public TimeSpan? OpenTimeout { get; set; }
+
+    /// <inheritdoc cref="WireAdapter.Receipts"/>
+    public PacketReceipts? Receipts { get; set; }
 
     public IMqttChannelAdapter CreateClientAdapter(MqttClientOptions options, MqttPacketInspector packetInspector, IMqttNetLogger logger)
     {
@@ -35,12 +40,18 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
         var adapter = new WireAdapter(channel, formatter, received, skipped, watch)
         {
             OpenTimeout = OpenTimeout ?? Timeout.InfiniteTimeSpan,
+            Receipts = Receipts,
         };
         _send = adapter.SendPacketAsync;
+        _acknowledge = adapter.AcknowledgeAsync;
         return adapter;
     }
 
     /// <summary>Sends a packet directly, bypassing the client library.</summary>
     public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) =>
         _send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
+
+    /// <inheritdoc cref="WireAdapter.AcknowledgeAsync"/>
+    public Task AcknowledgeAsync(CancellationToken cancellationToken) =>
+        _acknowledge?.Invoke(cancellationToken).AsTask() ?? Task.CompletedTask;
 }

@@ -55,6 +55,9 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
 
     public static DropReason Repeated { get; } = new("repeated", DropKind.Harmless, "the same reading had come before, and counts once");
 
+    public static DropReason Backlog { get; } =
+        new("backlog", DropKind.Harmless, "the reading waited at the broker and has no time of its own; only states and limits count");
+
     public static DropReason FailedRead { get; } =
         new(
             "failed read",
@@ -88,6 +91,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         EmptyWindow,
         ClassChanged,
         Repeated,
+        Backlog,
         FailedRead,
         OtherDevice,
         OtherMetrics,

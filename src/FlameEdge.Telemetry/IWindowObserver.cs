@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Telemetry;
@@ -13,6 +14,16 @@ internal interface IWindowObserver
 
     /// <summary>True if the observer watches any device, including one from before a restart that has not sent yet.</summary>
     bool KnowsAny => false;
+
+    /// <summary>Precedes a message with a receipt, or of a backlog. Returns false if an earlier run has stored its effect.</summary>
+    bool TryBegin(TopicMessage message) => true;
+
+    /// <summary>Follows each <see cref="TryBegin"/>. The observer may hold the receipt until the message's alarm is stored.</summary>
+    void End(TopicMessage message) { }
+
+    /// <summary>Receives a window of a backlog.</summary>
+    /// <param name="seconds">Its time by the device's clock, in seconds since 1970.</param>
+    void TakeEarlier(string device, float[] features, double[] values, double seconds) { }
 
     /// <summary>A device has sent a message, with values or without.</summary>
     void NoteMessage(string device, FieldSigns fields);

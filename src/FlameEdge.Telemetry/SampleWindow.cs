@@ -13,6 +13,9 @@ internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
     /// <summary>True if the device has newer windows already.</summary>
     public bool IsLate { get; init; }
 
+    /// <summary>For a window of a backlog, the time of its last reading in seconds since 1970; otherwise null.</summary>
+    public double? EarlierSeconds { get; init; }
+
     /// <summary>The mean of a field's values; NaN if it has none.</summary>
     public double MeanOf(int field) =>
         Weights is null ? WindowRecipe.MeanOf(Fields[field]) : new WeightedShape(Fields[field], Weights).Value("mean");

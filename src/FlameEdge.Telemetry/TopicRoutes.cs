@@ -12,17 +12,17 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     private readonly string[] _ruleTopics = [.. ReportKeys.TopicsOf(settings)];
 
     /// <summary>The filters to subscribe to. Labels arrive in the same stream, and each applies to the readings after it.</summary>
-    public IReadOnlyList<string> Filters { get; } =
-    [
-        .. new TopicScope(settings)
-            .Filters.Append(settings.Label.Topic)
-            .Append(settings.OfflineTopic)
-            .Append(settings.AlarmTopic)
-            .Concat(ReportKeys.TopicsOf(settings))
-            .OfType<string>()
-            .Where(static filter => filter.Length > 0)
-            .Distinct(),
-    ];
+    public static IReadOnlyList<string> FiltersOf(TelemetrySettings settings) =>
+        [
+            .. new TopicScope(settings)
+                .Filters.Append(settings.Label.Topic)
+                .Append(settings.OfflineTopic)
+                .Append(settings.AlarmTopic)
+                .Concat(ReportKeys.TopicsOf(settings))
+                .OfType<string>()
+                .Where(static filter => filter.Length > 0)
+                .Distinct(),
+        ];
 
     /// <summary>Finds the kinds of content on a topic.</summary>
     public TopicRoute Of(string topic)

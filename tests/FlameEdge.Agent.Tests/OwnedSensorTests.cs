@@ -10,6 +10,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Profiles;
 using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -53,7 +54,8 @@ public sealed class OwnedSensorTests : IDisposable
         var time = new TestClock(new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero));
         var told = new ConcurrentQueue<string>();
         var settings = Pasted(name);
-        await using var datasets = new AgentDatasets(DatasetLines.Of(session), state, _folder.Path, time, told.Enqueue);
+        await using var feed = new SensorFeed(session.Options, session.Agent, TimeProvider.System, NullLogger.Instance);
+        await using var datasets = new AgentDatasets(DatasetLines.Of(session, feed), state, _folder.Path, time, told.Enqueue);
         await datasets.ApplyAsync(settings, new AgentLimits(), cancellationToken);
         var running = datasets.RunAsync(static () => { }, stopping.Token);
         var first = FirstAlarmAsync(person, stopping.Token);

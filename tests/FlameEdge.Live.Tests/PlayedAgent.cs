@@ -10,6 +10,7 @@ using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
@@ -83,11 +84,14 @@ internal sealed class PlayedAgent
     /// <summary>Delivers a message, if the dataset has subscribed to its topic.</summary>
     public void Send(string topic, byte[] payload, bool isRetained = false)
     {
-        if (_intake.Filters.Any(filter => TopicFilter.Matches(filter, topic)))
+        if (TopicRoutes.FiltersOf(_dataset).Any(filter => TopicFilter.Matches(filter, topic)))
         {
             _intake.Take(new(topic, payload) { IsRetained = isRetained });
         }
     }
+
+    /// <summary>Delivers a message as it is.</summary>
+    public void Send(TopicMessage message) => _intake.Take(message);
 
     /// <summary>Lets the monitor take a turn.</summary>
     public Task TurnAsync()
@@ -131,16 +135,21 @@ internal sealed class PlayedAgent
     {
         var store = new MonitorStore(State);
         var datasets = await store.LoadDatasetsAsync(CancellationToken.None);
-        (_intake, _run) = Begin(await store.LoadAsync(CancellationToken.None), datasets.GetValueOrDefault(_dataset.Name));
+        var marks = (await store.LoadMarksAsync(CancellationToken.None)).GetValueOrDefault(_dataset.Name);
+        (_intake, _run) = Begin(await store.LoadAsync(CancellationToken.None), datasets.GetValueOrDefault(_dataset.Name), marks);
         _store = new(State, _dataset, _intake, Time);
         await _store.LoadAsync(0, CancellationToken.None);
         await TurnAsync();
     }
 
-    private (TelemetryIntake Intake, MonitorRun Run) Begin(IReadOnlyList<DeviceMemory> memories, DatasetMemory? dataset = null)
+    private (TelemetryIntake Intake, MonitorRun Run) Begin(
+        IReadOnlyList<DeviceMemory> memories,
+        DatasetMemory? dataset = null,
+        ulong[]? marks = null
+    )
     {
         var monitor = new DatasetMonitor(MonitorRules.Of(_settings, _dataset), Time);
-        monitor.Restore(memories, dataset);
+        monitor.Restore(memories, dataset, marks);
         monitor.Model.Use(Model?.Invoke());
         var host = new MonitorHost
         {

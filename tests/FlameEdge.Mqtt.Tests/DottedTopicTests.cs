@@ -19,7 +19,7 @@ public sealed class DottedTopicTests(SharedRabbitMq rabbit)
         await using var listener = await TopicListener.ConnectAsync(options, "dots", TimeProvider.System, token);
         var first = listener.Others.WatchAsync([filter], token).FirstAsync(static one => one.Payload.Span is [7], token).AsTask();
 
-        await Eventually.RepeatAsync(() => listener.Others.SendAsync(topic, new byte[] { 7 }, token), first);
+        await Eventually.RepeatAsync(() => listener.Commands.SendAsync(topic, new byte[] { 7 }, token), first);
 
         Assert.Equal(topic, (await first).Topic);
     }

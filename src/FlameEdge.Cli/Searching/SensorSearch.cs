@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Telemetry.Finding;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -36,7 +37,7 @@ internal sealed class SensorSearch : IAsyncDisposable
         _collected = collected;
         _timeout = timeout;
         _time = time;
-        _unborn = new(listener.Others, time);
+        _unborn = new(listener.Commands, time);
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
 
@@ -169,7 +170,9 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private async Task ListenToSensorsAsync(string[] filters, CancellationToken cancellationToken)
     {
-        if (await TryListenAsync(_listener.Others, filters, TakeOfSensor, Timeout.InfiniteTimeSpan, cancellationToken) is { } refusal)
+        // A filter that another one covers would bring its messages twice.
+        string[] widest = [.. FilterPlan.PartsOf(filters, keepsTopics: false).SelectMany(static part => part)];
+        if (await TryListenAsync(_listener.Others, widest, TakeOfSensor, Timeout.InfiniteTimeSpan, cancellationToken) is { } refusal)
         {
             var what = filters is [Everything] ? "all topics (#)" : string.Join(" and ", filters);
             throw new ChannelException(

@@ -85,6 +85,9 @@ internal sealed class UsualBehaviour
         }
     }
 
+    /// <summary>True if a window lies beyond the alarm limit. It changes nothing.</summary>
+    public bool IsBeyond(ReadOnlySpan<float> window) => Nearest(window)?.Score > Limit;
+
     /// <summary>Judges a window; null while nothing is known of the device, and for a window without values.</summary>
     public Judgement? Judge(ReadOnlySpan<float> window)
     {

@@ -14,6 +14,10 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>The longest interval between two turns. In a turn, the monitor evaluates all devices.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
 
+    // A backlog is no older than its session. A time beyond that comes from a wrong clock.
+    private static readonly TimeSpan s_oldestBacklog = TimeSpan.FromDays(2);
+    private static readonly TimeSpan s_clockAhead = TimeSpan.FromMinutes(1);
+
     // Up to this number, a turn of all devices costs little more than a turn of one.
     private const int FewDevices = 64;
 
@@ -26,6 +30,8 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly DeviceTurns _turns;
     private readonly BlindSpots _blind;
     private readonly ClassPosts _classes;
+    private readonly HeldReceipts _receipts = new();
+    private readonly BacklogWait _backlog = new();
     private long _windows;
     private bool _isTurnWanted = true;
     private readonly ModelInUse _model = new();
@@ -101,6 +107,18 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
+    /// <inheritdoc cref="BacklogWait.Left"/>
+    public TimeSpan UntilSettled
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _backlog.Left(Now);
+            }
+        }
+    }
+
     /// <summary>The time since the last turn of all devices began. Only the loop of the turns may read it.</summary>
     public TimeSpan SinceTurn => Now - _turns.TakenAt;
 
@@ -134,10 +152,11 @@ internal sealed class DatasetMonitor : IWindowObserver
     public long Windows => Interlocked.Read(ref _windows);
 
     /// <summary>Restores the devices from the state of an earlier run.</summary>
-    public void Restore(IEnumerable<DeviceMemory> memories, DatasetMemory? dataset = null)
+    public void Restore(IEnumerable<DeviceMemory> memories, DatasetMemory? dataset = null, ulong[]? marks = null)
     {
         lock (_gate)
         {
+            _receipts.Restore(marks);
             _posts.Impaired.Restore(dataset);
             _devices.Restore(memories, Now, _time.GetUtcNow());
             if (_devices.All.Where(static device => device.HasLostChecks).Select(static device => device.Shown).ToList() is [_, ..] lost)
@@ -159,6 +178,61 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
 
         HurryAll();
+    }
+
+    public bool TryBegin(TopicMessage message)
+    {
+        lock (_gate)
+        {
+            if (message.IsBacklog)
+            {
+                _backlog.Begin(Now);
+            }
+
+            return message.Receipt is not { } receipt || !_receipts.IsKnown(receipt);
+        }
+    }
+
+    public void End(TopicMessage message)
+    {
+        lock (_gate)
+        {
+            _backlog.End();
+            if (message.Receipt is { } receipt)
+            {
+                _receipts.Add(receipt);
+            }
+        }
+    }
+
+    /// <summary>Acknowledges the readings whose alarms a turn has stored.</summary>
+    public void Acknowledge(ReceiptStep step)
+    {
+        List<Receipt> released;
+        lock (_gate)
+        {
+            released = _receipts.Release(step);
+        }
+
+        released.ForEach(static receipt => receipt.Send());
+    }
+
+    public void TakeEarlier(string device, float[] features, double[] values, double seconds)
+    {
+        Interlocked.Increment(ref _windows);
+        LiveMetrics.AddWindows(_terms.Dataset, 1);
+        lock (_gate)
+        {
+            var utc = _time.GetUtcNow();
+            var age = (utc - DateTimeOffset.UnixEpoch).TotalSeconds - seconds;
+            if (age > -s_clockAhead.TotalSeconds && age < s_oldestBacklog.TotalSeconds && GetOrAdd(device, Now) is { } sender)
+            {
+                if (sender.TakeEarlier(_terms.Join(features, values), utc.AddSeconds(-Math.Max(0, age))) is { } row)
+                {
+                    Recent.Add(sender.Level, row, Now);
+                }
+            }
+        }
     }
 
     /// <inheritdoc/>
@@ -221,6 +295,12 @@ internal sealed class DatasetMonitor : IWindowObserver
                 sender?.NoteState(Now);
             }
 
+            // A new fault must not replace one that the journal does not have yet, or hide its end.
+            for (var step = 0; step < 2 && sender?.States.WouldHide(_terms.States[state], text) == true; step++)
+            {
+                _turns.TickAtOnce(sender, Now, _time.GetUtcNow());
+            }
+
             if (sender?.States.Take(_terms.States[state], text, isNews) != true)
             {
                 return;
@@ -229,7 +309,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             // A fault during a pause changes no alarm, and the device may not send it again.
             if (sender.States.Faults.IsChanged)
             {
-                _devices.Note(sender);
+                NoteFault(sender);
             }
 
             _turns.Note(sender);
@@ -249,13 +329,13 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             var sender = _devices.Named(device);
-            sender?.Limits.Take(field, samples, Now);
+            sender?.Limits.Take(field, samples, Now, _backlog.IsReading);
             if (sender is not { Limits.Faults.IsChanged: true })
             {
                 return;
             }
 
-            _devices.Note(sender);
+            NoteFault(sender);
             _turns.Note(sender);
         }
 
@@ -396,7 +476,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             _isTurnWanted = false;
-            return _classes.MoveTo(_turns.Take(Now, _time.GetUtcNow(), isEnding));
+            return Complete(_turns.Take(Now, _time.GetUtcNow(), isEnding), isEnding);
         }
     }
 
@@ -405,7 +485,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (_gate)
         {
-            return _classes.MoveTo(_turns.TakeFresh(Now, _time.GetUtcNow()));
+            return Complete(_turns.TakeFresh(Now, _time.GetUtcNow()), isEnding: false);
         }
     }
 
@@ -429,6 +509,19 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             return _devices.Named(device) is { } one ? DeviceSnapshot.Take(one, Now, _time.GetUtcNow()) : null;
         }
+    }
+
+    private void NoteFault(WatchedDevice device)
+    {
+        _devices.Note(device);
+        _receipts.NoteChange();
+        _backlog.NoteChange(Now);
+    }
+
+    private LiveOutput Complete(LiveOutput output, bool isEnding)
+    {
+        _backlog.NoteTurn();
+        return _classes.MoveTo(_receipts.Take(isEnding) is { } step ? output with { Receipts = step } : output);
     }
 
     private void HurryAll()

@@ -22,6 +22,9 @@ internal sealed record LiveOutput(
     /// <summary>The state of the dataset as a whole; null if unchanged.</summary>
     public DatasetMemory? Dataset { get; init; }
 
+    /// <summary>What the acknowledgements of readings wait for; null for nothing.</summary>
+    public ReceiptStep? Receipts { get; init; }
+
     /// <summary>The classes of pictures and clips, in their order. They do not wait for the disk.</summary>
     public IReadOnlyList<LivePost> Classes { get; init; } = [];
 

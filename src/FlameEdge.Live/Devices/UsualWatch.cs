@@ -167,6 +167,9 @@ internal sealed class UsualWatch
             : _sound;
     }
 
+    /// <inheritdoc cref="UsualBehaviour.IsBeyond"/>
+    public bool IsBeyond(float[] features) => _usual.IsBeyond(Whole(_judged.Narrow(features)));
+
     /// <summary>Discards the last window, because it is out of date.</summary>
     /// <param name="isPause">
     /// True ends the alarm. False is for a silence, after which the alarm continues if the next window shows its cause.

@@ -367,6 +367,21 @@ internal sealed class WatchedDevice
         return last;
     }
 
+    /// <summary>Takes a window of a backlog into the history. It raises no alarm, and counts as usual only if it looks so.</summary>
+    /// <returns>The window as a row of the history; null during a pause.</returns>
+    public HistoryRow? TakeEarlier(float[] features, DateTimeOffset time)
+    {
+        if (IsPaused)
+        {
+            return null;
+        }
+
+        var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_usual.IsBeyond(features);
+        var row = new HistoryRow(time, features, IsUnusual: !isUsual) { Mode = States.ModeText };
+        _minute.OfferEarlier(row);
+        return row;
+    }
+
     /// <summary>Marks the window that waits for the history as unusual or usual, if it lies in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => _minute.Mark(from, to, isUnusual);
 

@@ -17,6 +17,9 @@ internal sealed class MinuteChoice(string device)
     // The window of a minute that is over. The next window can arrive before the monitor's turn takes it.
     private HistoryRow? _due;
 
+    // The windows of a backlog, one for each minute.
+    private Queue<HistoryRow>? _earlier;
+
     /// <summary>Takes a window into the draw.</summary>
     public void Offer(HistoryRow row)
     {
@@ -34,6 +37,23 @@ internal sealed class MinuteChoice(string device)
         }
     }
 
+    /// <summary>Takes a window of a backlog, which brings many minutes between two turns.</summary>
+    public void OfferEarlier(HistoryRow row)
+    {
+        if (MinuteOf(row.Time) < _minute || (MinuteOf(row.Time) == _minute && _chosen is null))
+        {
+            return;
+        }
+
+        if (_due is { } due)
+        {
+            (_earlier ??= []).Enqueue(due);
+            _due = null;
+        }
+
+        Offer(row);
+    }
+
     /// <summary>Marks the windows that are not stored yet as unusual or usual, if they lie in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
@@ -47,6 +67,12 @@ internal sealed class MinuteChoice(string device)
     /// <summary>The oldest window of a minute that is over; null if there is none.</summary>
     public HistoryRow? TakeDue(DateTimeOffset now)
     {
+        if (_earlier?.TryDequeue(out var earlier) == true)
+        {
+            return earlier;
+        }
+
+        _earlier = null;
         Close(now);
         var row = _due;
         _due = null;

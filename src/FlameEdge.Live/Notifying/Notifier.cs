@@ -85,6 +85,9 @@ internal sealed class Notifier : IAsyncDisposable
         _changed.Send();
     }
 
+    /// <summary>Stores the changes so far. A failure of the disk is only logged.</summary>
+    public Task StoreAsync() => _store.SaveAsync();
+
     /// <summary>The alarms that are on.</summary>
     /// <param name="isReported">True for those whose beginning is in the queue or sent, and whose end is not.</param>
     public List<AlarmChange> Alarms(bool isReported)

@@ -17,6 +17,9 @@ namespace FlameEdge.Hosting.Monitoring;
 /// <summary>The monitors of an agent. They evaluate sensor data as it arrives, and publish states and alarms.</summary>
 internal sealed class LiveMonitors : IAsyncDisposable
 {
+    // Gaps that wait for a turn.
+    private const int MaxGaps = 100;
+
     // After a longer stall of this loop, missing messages do not count as silence.
     private static readonly TimeSpan s_longestStall = TimeSpan.FromSeconds(5);
 
@@ -31,6 +34,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
     private readonly TrackedBoard _board;
     private readonly RetainedKeeper _retained;
     private readonly RequestListener _requests;
+    private readonly RequestQueue<JournalEntry> _gaps = new(MaxGaps);
     private readonly Signal _hurry = new();
     private readonly AsyncLock _gate = new();
     private readonly TaskCompletionSource _needed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -115,6 +119,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
                 await _retained.LoadAsync(cancellationToken);
             }
 
+            using var pause = await _collector.PauseAsync(cancellationToken);
             foreach (var ended in _monitors.Except(kept))
             {
                 await ended.EndAsync(cancellationToken);
@@ -124,8 +129,9 @@ internal sealed class LiveMonitors : IAsyncDisposable
 
             var known = await _store.LoadAsync(cancellationToken);
             var wholes = await _store.LoadDatasetsAsync(cancellationToken);
+            var marks = await _store.LoadMarksAsync(cancellationToken);
             _discoveries = announced;
-            _monitors = [.. kept, .. added.Select(terms => Start(terms, known, wholes.GetValueOrDefault(terms.Dataset)))];
+            _monitors = [.. kept, .. added.Select(terms => Start(terms, known, wholes, marks))];
             LiveMetrics.Watch(_host.Agent.Value, () => Figures?.Devices);
             _isBegun = true;
 
@@ -153,6 +159,27 @@ internal sealed class LiveMonitors : IAsyncDisposable
     public Task RunAsync(CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync, _replies.RunAsync);
 
+    /// <summary>Notes in the journal that the sensors could not be heard. Thread-safe.</summary>
+    /// <param name="length">For how long; null for the time since the agent's last run.</param>
+    /// <param name="isKept">True if the broker has kept the agent's session.</param>
+    public void NoteGap(TimeSpan? length, bool isKept)
+    {
+        var now = _host.Time.GetUtcNow();
+        if ((now - length ?? _host.LastActive) is { } since)
+        {
+            var kept = isKept ? "readings sent with QoS 0 may be missing" : "the broker has kept no readings of that time";
+            var cause = length is null ? "the agent was not running" : "the agent had no connection for its sensors";
+            _gaps.TryAdd(
+                new JournalEntry("gap", $"{cause}; {kept}")
+                {
+                    Time = now,
+                    Since = since < now ? since : now,
+                    Until = now,
+                }
+            );
+        }
+    }
+
     /// <summary>Creates the turns for the backlogs of a dataset that a program feeds.</summary>
     internal BacklogTurns BacklogOf(string dataset, ReadingClock clock) =>
         new(clock, _gate, () => Array.Find(_monitors, run => run.Monitor.Terms.Dataset == dataset));
@@ -163,6 +190,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
     internal async Task RestartAsync(Func<MonitorStore, string[], Task> change, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
+        using var pause = await _collector.PauseAsync(cancellationToken);
         try
         {
             foreach (var run in _monitors)
@@ -177,8 +205,8 @@ internal sealed class LiveMonitors : IAsyncDisposable
         {
             var known = await _store.LoadAsync(cancellationToken);
             var wholes = await _store.LoadDatasetsAsync(cancellationToken);
-            var all = _monitors.Select(static run => run.Monitor.Terms);
-            _monitors = [.. all.Select(terms => Start(terms, known, wholes.GetValueOrDefault(terms.Dataset)))];
+            var marks = await _store.LoadMarksAsync(cancellationToken);
+            _monitors = [.. _monitors.Select(run => Start(run.Monitor.Terms, known, wholes, marks))];
             await _collector.ObserveAsync(Of, cancellationToken);
             _hurry.Send();
         }
@@ -208,7 +236,12 @@ internal sealed class LiveMonitors : IAsyncDisposable
         LiveMetrics.Unwatch(_host.Agent.Value);
     }
 
-    private MonitorRun Start(MonitorRules terms, IReadOnlyList<DeviceMemory> known, DatasetMemory? whole)
+    private MonitorRun Start(
+        MonitorRules terms,
+        IReadOnlyList<DeviceMemory> known,
+        Dictionary<string, DatasetMemory> wholes,
+        Dictionary<string, ulong[]> marks
+    )
     {
         DeviceAnnouncement? announcement = null;
         if (_discoveries[terms.Dataset] is ({ } prefix, var id))
@@ -227,7 +260,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         clock?.Earliest = own.Max(static memory => memory.Heard) ?? default;
         var time = clock ?? _host.Time;
         var monitor = new DatasetMonitor(terms, time, announcement is null ? null : announcement.Of) { Hurry = _hurry.Send };
-        monitor.Restore(own, whole);
+        monitor.Restore(own, wholes.GetValueOrDefault(terms.Dataset), marks.GetValueOrDefault(terms.Dataset));
         var state = clock is null ? _host.State : new HistoryCache(_host.State, () => clock.IsBehind);
         return new(monitor, _host with { LearnerOf = _collector.LearnerOf, Time = time, State = state });
     }
@@ -276,12 +309,22 @@ internal sealed class LiveMonitors : IAsyncDisposable
                 hurried.WaitAsync,
                 cancellationToken
             );
+            while (_monitors.Select(static run => run.Monitor.UntilSettled).DefaultIfEmpty().Max() is { Ticks: > 0 } unsettled)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(Math.Ceiling(unsettled.TotalMilliseconds)), _host.Time, cancellationToken);
+            }
+
             hurried = _hurry.Next;
             using (await _gate.EnterAsync(cancellationToken))
             {
                 Volatile.Write(ref _turnBegan, _host.Time.GetTimestamp());
                 var confirm = _requests.Confirm;
                 pause = DatasetMonitor.Turn;
+                while (_gaps.TryTake(out var gap))
+                {
+                    _host.Journal?.Add(_monitors.Length > 0 ? [gap] : []);
+                }
+
                 foreach (var monitor in _monitors)
                 {
                     if (monitor.Monitor.UntilTurn is var left && left > TimeSpan.Zero && !monitor.Monitor.Requests.Answers.HasMore)

@@ -123,6 +123,7 @@ internal sealed class MonitorRun
         _monitor.Model.Try(null);
         var output = _monitor.TakeDue(isEnding: true);
         Record(output);
+        _host.Notifier?.Take(output, _host.Agent.Value);
         await KeepAsync(output, cancellationToken);
         await ReportingAsync(_store.CopyAsync(int.MaxValue, cancellationToken));
         await ReportingAsync(_samples.TurnAsync(isEnding: true, cancellationToken));
@@ -186,6 +187,11 @@ internal sealed class MonitorRun
         if (output.Dataset is { } memory)
         {
             _store.Add(_monitor.Terms.Dataset, memory);
+        }
+
+        if (output.Receipts?.Marks is { } marks)
+        {
+            _store.Add(_monitor.Terms.Dataset, marks);
         }
     }
 
@@ -265,14 +271,30 @@ internal sealed class MonitorRun
         }
     }
 
-    private async Task KeepAsync(LiveOutput output, CancellationToken cancellationToken)
+    private async Task StoreAsync(LiveOutput output, CancellationToken cancellationToken)
     {
+        // The webhooks come first. After a kill between the two writes, the broker repeats the reading.
+        await (output.Receipts is null ? Task.CompletedTask : _host.Notifier?.StoreAsync() ?? Task.CompletedTask);
         if (output.Questions is { } asked)
         {
             await _questions.SaveAsync(asked, cancellationToken);
         }
 
         await _store.SaveAsync(_monitor.Terms.Dataset, output.Memories, cancellationToken);
+    }
+
+    private async Task KeepAsync(LiveOutput output, CancellationToken cancellationToken)
+    {
+        var storing = StoreAsync(output, cancellationToken);
+        await storing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // A broken disk must not hold up all further readings.
+        if (output.Receipts is { } step && !storing.IsCanceled)
+        {
+            _monitor.Acknowledge(step);
+        }
+
+        await storing;
         _known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
         await _history.AddAsync(output.Rows, cancellationToken);
         foreach (var (level, from, to) in output.Causes)

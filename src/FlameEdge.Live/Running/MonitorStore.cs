@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Files;
 using FlameEdge.Live.Devices;
@@ -19,6 +20,9 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
 
     /// <summary>The collection that holds the state of each dataset as a whole.</summary>
     public const string Datasets = "live_datasets";
+
+    /// <summary>The collection that holds the marks of <see cref="HeldReceipts"/>, by dataset.</summary>
+    public const string Marks = "live_marks";
 
     private const string Collection = "live";
 
@@ -57,6 +61,22 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
     {
         var change = new StateChange(Datasets, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DatasetMemory));
         _unsaved[dataset] = memory == DatasetMemory.Empty ? change with { Document = null } : change;
+    }
+
+    /// <summary>Loads the marks of each dataset that has some.</summary>
+    public async Task<Dictionary<string, ulong[]>> LoadMarksAsync(CancellationToken cancellationToken) =>
+        (await state.ListAsync(Marks, cancellationToken)).ToDictionary(
+            static entry => entry.Key,
+            static entry => MemoryMarshal.Cast<byte, ulong>(DeviceJson.Default.ByteArray.TryRead(entry.Value)).ToArray(),
+            StringComparer.Ordinal
+        );
+
+    /// <summary>Adds a dataset's marks to the next <see cref="SaveAsync"/> that succeeds. Without any, the stored ones are deleted.</summary>
+    public void Add(string dataset, ulong[] marks)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(MemoryMarshal.AsBytes(marks.AsSpan()).ToArray(), DeviceJson.Default.ByteArray);
+        var change = new StateChange(Marks, dataset, json);
+        _unsaved[$"{Marks} {dataset}"] = marks.Length == 0 ? change with { Document = null } : change;
     }
 
     /// <summary>Stores the changed device states; null deletes a device. <see cref="CopyAsync"/> writes the copies.</summary>

@@ -27,8 +27,8 @@ internal sealed class MessageRouter(
     FormerRuns former,
     MqttBulletin board,
     MqttLiveBoard live,
-    MqttTopicFeed own,
-    MqttTopicFeed feed
+    FeedRoutes own,
+    FeedRoutes feed
 )
 {
     private volatile bool _isBridged;

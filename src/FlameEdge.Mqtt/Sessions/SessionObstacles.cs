@@ -12,10 +12,13 @@ internal sealed class SessionObstacles(MqttLink control, MqttLink bulk, Listenin
     /// <summary>An obstacle for models and updates; null if there is none.</summary>
     public string? OfWorkers => BulkAway ?? RefusalOf(filter => channels.All.Any(channel => channel.Needs(filter)));
 
+    /// <summary>True if the control connection has worked for so long that the agent's other connections must work too.</summary>
+    public bool IsSettled => control.IsConnected && control.Lasted >= s_lasting;
+
     // Two lost connections are not an obstacle. The broker then shows the agent as lost, and workers with their own data keep training.
     private string? BulkAway =>
-        control.IsConnected && control.Lasted >= s_lasting && !bulk.IsConnected && bulk.Lasted >= s_lasting
-            ? $"the connection for models and sensors is down ({bulk.LastFailure ?? bulk.LastLoss?.Reason}); "
+        IsSettled && !bulk.IsConnected && bulk.Lasted >= s_lasting
+            ? $"the connection for models is down ({bulk.LastFailure ?? bulk.LastLoss?.Reason}); "
                 + "check the broker's log and its limit of connections"
             : null;
 

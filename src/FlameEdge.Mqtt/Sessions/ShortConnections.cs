@@ -23,7 +23,7 @@ internal sealed class ShortConnections(
     ClientOptionsBuilder connects,
     string controlId,
     Func<MqttProtocolVersion> version
-)
+) : ICommandSender
 {
     private const int IdDigits = 8;
 

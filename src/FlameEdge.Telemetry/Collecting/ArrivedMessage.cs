@@ -7,6 +7,9 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="IsRetained">True for a retained message.</param>
 internal readonly record struct ArrivedMessage(string Topic, string Name, double Arrival, bool IsRetained)
 {
+    /// <inheritdoc cref="Channels.TopicMessage.IsBacklog"/>
+    public bool IsBacklog { get; init; }
+
     /// <summary>True if the message reports only changes, so that the fields which it lacks still have their last values.</summary>
     public bool HoldsValues { get; init; }
 }

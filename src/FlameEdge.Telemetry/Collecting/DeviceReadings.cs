@@ -71,6 +71,18 @@ internal sealed class DeviceReadings(
     /// <summary>Takes the value on a field's own topic. Without a filter, such values make the samples.</summary>
     public void TakeValue(TelemetryDevice device, int field, double value, ArrivedMessage message)
     {
+        if (message.IsBacklog)
+        {
+            drops.Count(DropReason.Backlog);
+            if (device.Counters[field] is null)
+            {
+                rows.Observer?.NoteSamples(device.Name, field, [value]);
+                device.Latest.Take(field, value, isReading: false);
+            }
+
+            return;
+        }
+
         NoteRise(device, field, value, message.Arrival);
 
         // The arrival time of a retained value is not the time of its measurement.
@@ -90,10 +102,16 @@ internal sealed class DeviceReadings(
             CountGap(device, device.Windows.Clear(), reading);
         }
 
+        // Without a time of its own, a reading of a backlog is only compared with the limits.
         var samples = reading.Samples;
+        var isTimeless = reading.IsBacklog && samples.TimeSeconds is null;
         for (var field = 0; field < _isOwn.Length; field++)
         {
-            if (!_isOwn[field] && samples.Absent?[field] != true)
+            if (isTimeless && device.Counters[field] is not null)
+            {
+                Array.Fill(samples.Fields[field], double.NaN);
+            }
+            else if (!_isOwn[field] && samples.Absent?[field] != true)
             {
                 NoteRise(device, field, reading.Behind == 0 ? samples.Fields[field][^1] : double.NaN, reading.Seconds);
                 device.Counters[field]?.Convert(samples.Fields[field], reading, settings.RateHz);
@@ -102,7 +120,8 @@ internal sealed class DeviceReadings(
         }
 
         device.Latest.Fill(samples, isNewest: reading.Behind == 0);
-        if (HasUsableLabel(device, reading))
+        drops.Count(DropReason.Backlog, isTimeless ? 1 : 0);
+        if (HasUsableLabel(device, reading) && !isTimeless)
         {
             AddToWindow(device, reading);
         }
@@ -179,7 +198,12 @@ internal sealed class DeviceReadings(
 
         foreach (var window in _complete)
         {
-            rows.Take(device, isBacklog ? window with { IsLate = true } : window);
+            rows.Take(
+                device,
+                isBacklog ? window with { IsLate = true }
+                    : reading.IsBacklog ? window with { EarlierSeconds = reading.Samples.TimeSeconds }
+                    : window
+            );
         }
     }
 

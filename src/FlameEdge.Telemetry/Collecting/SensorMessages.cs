@@ -119,7 +119,7 @@ internal sealed class SensorMessages(
         for (var at = 0; at < samples.Count; at++)
         {
             readings.Check(device, samples[at], message.Arrival);
-            var reading = new TimedReading(samples[at], message.Topic, message.Arrival);
+            var reading = new TimedReading(samples[at], message.Topic, message.Arrival) { IsBacklog = message.IsBacklog };
             if (samples[at].IsHistorical)
             {
                 reading.Behind = 1;

@@ -22,7 +22,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="feed">The sensors' messages.</param>
 /// <param name="state">The store for the rows.</param>
 /// <param name="tell">Receives one line for each kind of rejected or lost data, for logs and events.</param>
-internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
+internal sealed class TelemetryCollector(IDatasetFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
 {
     /// <summary>
     /// The number of windows that a live site needs for the common scale. Fewer windows would describe only a short moment.
@@ -48,7 +48,7 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
     /// </summary>
     internal Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
 
-    /// <summary>True if monitors are attached after each change. New datasets of pictures or clips then wait for them too.</summary>
+    /// <summary>True if monitors are attached after each change. New datasets then wait for them too, so that no alarm is lost.</summary>
     internal bool HasMonitors { get; init; }
 
     /// <summary>
@@ -74,6 +74,7 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
                 await ended.Source.DisposeAsync();
             }
 
+            feed.Plan([.. settings.Where(static one => !one.IsFedByProgram).Select(TelemetrySource.ReaderOf)]);
             var kept = _running.Where(one => wanted.ContainsKey(one.Text)).ToList();
             foreach (var (text, added) in wanted.Where(entry => kept.TrueForAll(one => one.Text != entry.Key)))
             {
@@ -85,7 +86,7 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
                 }
 
-                var isWaiting = Found is not null || (added.IsMedia && HasMonitors);
+                var isWaiting = Found is not null || HasMonitors;
                 if (!isWaiting)
                 {
                     source.Start(feed, _rebirths);
@@ -107,6 +108,19 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
             one.Source.Start(feed, _rebirths);
             one.IsWaiting = false;
         }
+    }
+
+    /// <summary>Makes the sensors' messages wait until the result is disposed, so that none reaches a monitor that has ended.</summary>
+    internal async Task<IDisposable> PauseAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var pause = new Pause();
+        foreach (var one in _running)
+        {
+            await one.Source.PauseAsync(pause.End.Task, CancellationToken.None);
+        }
+
+        return pause;
     }
 
     /// <summary>Attaches the monitors to their datasets. The function finds a monitor by its dataset's name.</summary>
@@ -381,5 +395,12 @@ internal sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, Tim
     private sealed record Running(string Text, TelemetrySource Source)
     {
         public bool IsWaiting { get; set; }
+    }
+
+    private sealed class Pause : IDisposable
+    {
+        public TaskCompletionSource End { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void Dispose() => End.TrySetResult();
     }
 }

@@ -55,9 +55,6 @@ internal sealed class TelemetryIntake
         Devices = new(_places, NewDevice, _rows.Labels);
     }
 
-    /// <summary>The filters to subscribe to.</summary>
-    public IReadOnlyList<string> Filters => _routes.Filters;
-
     /// <summary>Sees all windows, labelled or not; null for none. A new one receives the present impairment and offline reports.</summary>
     public IWindowObserver? Observer
     {
@@ -135,15 +132,24 @@ internal sealed class TelemetryIntake
             Lose(DropReason.TooSlow, string.Empty, "messages have come faster than the agent could read them", message.LostBefore);
         }
 
+        var keeper = message.Receipt is not null || message.IsBacklog ? Observer : null;
         try
         {
-            Route(message, now);
+            if (keeper?.TryBegin(message) == false)
+            {
+                Drops.Count(DropReason.Repeated);
+            }
+            else
+            {
+                Route(message, now);
+            }
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
             Lose(DropReason.Failed, error.GetType().Name, $"a message on {ReceivedText.Quote(message.Topic)} has caused {error}");
         }
 
+        keeper?.End(message);
         return Finish();
     }
 
@@ -194,7 +200,10 @@ internal sealed class TelemetryIntake
     private void Route(TopicMessage message, double now)
     {
         var route = _routes.Of(message.Topic);
-        var arrived = new ArrivedMessage(message.Topic, _names.Of(message.Topic), now, message.IsRetained);
+        var arrived = new ArrivedMessage(message.Topic, _names.Of(message.Topic), now, message.IsRetained)
+        {
+            IsBacklog = message.IsBacklog,
+        };
         var payload = message.Payload.Span;
         _reader.States.Clear();
         if (route.IsLabel)
@@ -257,8 +266,8 @@ internal sealed class TelemetryIntake
         var payload = content.Span;
         Messages++;
 
-        // A program waits for each reading, so it cannot send too many.
-        if (!_settings.IsFedByProgram && !_allowance.TryTake(message.Arrival))
+        // A program waits for each reading, so it cannot send too many. A backlog waits too.
+        if (!_settings.IsFedByProgram && !message.IsBacklog && !_allowance.TryTake(message.Arrival))
         {
             Lose(
                 DropReason.TooMany,

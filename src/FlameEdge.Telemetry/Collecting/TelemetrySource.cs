@@ -13,6 +13,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TelemetrySource : IAsyncDisposable
 {
     private const int UnsavedAtMost = 256;
+    private const double BurstHz = 10;
     private static readonly TimeSpan s_unsavedFor = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
@@ -31,6 +32,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly TaskGroup _tasks;
     private readonly AsyncLock _gate = new();
     private readonly Signal _holding = new();
+    private Task? _pause;
     private long _savedAt;
 
     private TelemetrySource(TelemetrySettings settings, AddedClasses added, IStateStore state, TimeProvider time, Action<string> report)
@@ -71,6 +73,27 @@ internal sealed class TelemetrySource : IAsyncDisposable
         _settings.With(
             _added.After(_settings.Classes).Where((name, label) => label < _settings.Classes.Count || isOfJob?.Invoke(name) != false)
         );
+
+    /// <summary>What a dataset asks of its feed. One with states counts as readings, because a state may raise an alarm.</summary>
+    public static FeedReader ReaderOf(TelemetrySettings settings) =>
+        new(
+            settings.Name,
+            TopicRoutes.FiltersOf(settings),
+            settings switch
+            {
+                { IsMedia: true } => FeedKind.Media,
+                { States.Count: > 0 } => FeedKind.Readings,
+                { RateHz: >= BurstHz } or { IsRaw: true } => FeedKind.Bursts,
+                _ => settings.Features.Contains(RawFeatures.Spectrum) ? FeedKind.Bursts : FeedKind.Readings,
+            }
+        );
+
+    /// <inheritdoc cref="TelemetryCollector.PauseAsync"/>
+    public async Task PauseAsync(Task end, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        _pause = end;
+    }
 
     /// <summary>Sets the observer of all later windows. Null removes it.</summary>
     public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
@@ -178,7 +201,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     /// <param name="rebirths">Asks Sparkplug nodes for births; null if the feed cannot send.</param>
-    public void Start(ITopicFeed feed, RebirthRequests? rebirths = null)
+    public void Start(IDatasetFeed feed, RebirthRequests? rebirths = null)
     {
         if (_settings.IsFedByProgram)
         {
@@ -308,19 +331,26 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     // Labels and readings share one stream, because a label applies to the readings after it.
-    private async Task CollectAsync(ITopicFeed feed, RebirthRequests? rebirths, CancellationToken cancellationToken)
+    private async Task CollectAsync(IDatasetFeed feed, RebirthRequests? rebirths, CancellationToken cancellationToken)
     {
-        var large = _settings.IsMedia ? feed as IMediaFeed : null;
-        var messages = large?.WatchMediaAsync(_intake.Filters, cancellationToken) ?? feed.WatchAsync(_intake.Filters, cancellationToken);
-        await foreach (var message in messages)
+        await foreach (var message in feed.WatchAsync(ReaderOf(_settings), cancellationToken))
         {
-            if (large is not null)
+            if (_settings.IsMedia)
             {
                 // A camera can keep its queue full. Other datasets need the thread between two frames.
                 await Task.Yield();
             }
 
-            using var held = await _gate.EnterAsync(cancellationToken);
+            // These waits are not cancelled, because the feed acknowledges a message that it has handed over.
+            var entered = await _gate.EnterAsync(CancellationToken.None);
+            while (_pause is { IsCompleted: false } pause)
+            {
+                entered.Dispose();
+                await pause;
+                entered = await _gate.EnterAsync(CancellationToken.None);
+            }
+
+            using var held = entered;
             _faults.ReadingWorks();
             rebirths?.NoteMessage(message.Topic);
             var wasHolding = _intake.IsHolding;
@@ -334,6 +364,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
             {
                 await WriteAsync(cancellationToken);
             }
+
+            cancellationToken.ThrowIfCancellationRequested();
         }
     }
 

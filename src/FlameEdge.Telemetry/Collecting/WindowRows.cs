@@ -69,8 +69,12 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var isWatched = Observer is not null || Learner is not null || _remembersLatest;
         var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
 
-        // A monitor evaluates the current state, so it does not receive late windows.
-        if (!window.IsLate)
+        // A monitor evaluates the current state, so it only stores the windows of a backlog, and does not receive late ones.
+        if (window.EarlierSeconds is { } seconds)
+        {
+            Observer?.TakeEarlier(device.Name, watched, measured?.Values ?? [], seconds);
+        }
+        else if (!window.IsLate)
         {
             Remember(watched);
 

@@ -22,6 +22,9 @@ internal sealed class TimedReading(TelemetrySamples samples, string topic, doubl
     /// </summary>
     public double Seconds { get; set; } = samples.TimeSeconds ?? arrival;
 
+    /// <inheritdoc cref="Channels.TopicMessage.IsBacklog"/>
+    public bool IsBacklog { get; init; }
+
     /// <summary>How many newer readings of its device were used before it. 0 for a reading that is in time.</summary>
     public int Behind { get; set; }
 

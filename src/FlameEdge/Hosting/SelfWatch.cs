@@ -60,8 +60,7 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
     public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
     // Sensors' messages come on a connection of their own.
-    private bool HasBroker() =>
-        Session() is { IsConnected: true } session && (session.IsListening || HasSensorBroker is not null || !HasMonitors());
+    private bool HasBroker() => Session() is { IsConnected: true } session && (session.Sensors?.IsConnected != false || !HasMonitors());
 
     private (DateTimeOffset, bool)? EndOf(Credentials credentials) =>
         credentials.Life() is { } life ? (life.Until, life.EndsSoon(time.GetUtcNow())) : null;

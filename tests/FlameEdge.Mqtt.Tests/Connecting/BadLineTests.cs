@@ -142,7 +142,7 @@ public sealed class BadLineTests : IAsyncLifetime
         _clock.Pass(TimeSpan.FromMinutes(1));
 
         Line.Stall();
-        await _clock.PassUntilAsync(() => session is { LastLoss: not null, IsConnected: true, IsListening: true });
+        await _clock.PassUntilAsync(() => session is { LastLoss: not null, IsConnected: true, Bulk.IsConnected: true });
 
         Assert.Equal("nothing came from the broker for 1200 s", session.LastLoss?.Reason);
     }

@@ -70,7 +70,7 @@ public sealed class ClusterModeTests : IAsyncLifetime
         await using var session = await ConnectAsync(Options());
 
         _nodes[0].EndOne(BulkConnection);
-        await _clock.SkipPausesAsync(s_quickPause, () => _nodes[0].Connects > Connections && session.IsListening);
+        await _clock.SkipPausesAsync(s_quickPause, () => _nodes[0].Connects > Connections && session.Bulk.IsConnected);
         Assert.Equal(0, _nodes[1].Connects);
 
         _nodes[0].EndOne(0);
@@ -293,6 +293,6 @@ public sealed class ClusterModeTests : IAsyncLifetime
 
     private Task UntilAtAsync(MqttSession session, int node) =>
         _clock.SkipPausesAsync(s_quickPause, () =>
-            _nodes[node].Present == Connections && session is { IsConnected: true, IsListening: true }
+            _nodes[node].Present == Connections && session is { IsConnected: true, Bulk.IsConnected: true }
         );
 }

@@ -97,7 +97,7 @@ public sealed class ObstacleTests : IAsyncLifetime
         Assert.Single(_log.Warnings, line => line.Contains("Trying again after 1 s", StringComparison.Ordinal));
 
         _line.ClearRules();
-        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => _session.IsListening && _session.Alert is null);
+        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => _session.Bulk.IsConnected && _session.Alert is null);
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class ObstacleTests : IAsyncLifetime
 
         Assert.Equal(["1", "10"], attempts.Select(line => line.Split(' ')[1]));
         Assert.True(_session.IsConnected);
-        Assert.StartsWith("the connection for models and sensors is down", _session.Obstacle, StringComparison.Ordinal);
+        Assert.StartsWith("the connection for models is down", _session.Obstacle, StringComparison.Ordinal);
         Assert.Equal(_session.Obstacle, _session.Alert);
 
         _line.IsRefusing = false;
@@ -165,7 +165,7 @@ public sealed class ObstacleTests : IAsyncLifetime
 
         Assert.InRange((_clock.Elapsed - start).TotalMinutes, 2, 4);
         _line.ClearRules();
-        await _clock.SkipPausesAsync(s_longestPause, () => _session.IsListening);
+        await _clock.SkipPausesAsync(s_longestPause, () => _session.Bulk.IsConnected);
     }
 
     [Fact]

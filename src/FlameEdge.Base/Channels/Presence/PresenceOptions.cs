@@ -4,8 +4,7 @@ namespace FlameEdge.Channels.Presence;
 public sealed class PresenceOptions
 {
     /// <summary>
-    /// How long a lost agent may take to return before its workers count as having left. This covers a quick restart, and the up to 7 s
-    /// that agents wait after the broker disconnects them.
+    /// How long a lost agent may take to return before its workers count as having left. This covers a quick restart, and a short cut.
     /// </summary>
     public TimeSpan LostGrace { get; set; } = TimeSpan.FromSeconds(10);
 

@@ -17,6 +17,12 @@ internal sealed class FieldFaults(CauseKind kind, ShownName shown, IReadOnlyDict
     /// <summary>The fields that have a fault.</summary>
     public IReadOnlyList<string> Fields => [.. _faults.Select(static fault => fault.Field)];
 
+    /// <summary>True if a field's fault has begun or ended since the last turn.</summary>
+    public bool IsWaiting(string field) => IsChanged && _faults.Exists(fault => fault.Field == field && (fault.IsNew || fault.IsOver));
+
+    /// <summary>True if a field has a fault that no turn has shown.</summary>
+    public bool IsNew(string field) => _faults.Exists(fault => fault.Field == field && fault.IsNew);
+
     /// <summary>Begins a field's fault, or changes its text.</summary>
     public void Set(string field, string text)
     {
@@ -84,7 +90,9 @@ internal sealed class FieldFaults(CauseKind kind, ShownName shown, IReadOnlyDict
             return cause;
         }
 
-        var text = new CauseText(AlarmWords.Some(_faults.ConvertAll(static fault => fault.Text)));
+        var text = new CauseText(
+            AlarmWords.Some(_faults.ConvertAll(static fault => fault.IsOver ? $"{fault.Text} (already over)" : fault.Text))
+        );
         var renewed = _faults.Exists(static fault => fault.IsNew) ? time.Utc : cause?.Renewed;
         _faults.ForEach(static fault => fault.IsNew = false);
         IsChanged = _faults.Exists(static fault => fault.IsOver);

@@ -49,7 +49,8 @@ internal sealed class LimitWatch
     }
 
     /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
-    public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now)
+    /// <param name="isBacklog">True for samples of an earlier time. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
+    public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now, bool isBacklog = false)
     {
         if (field >= _limits.Length || _limits[field] is not { } limit)
         {
@@ -66,6 +67,11 @@ internal sealed class LimitWatch
                 {
                     Faults.Set(limit.Field, TextOf(limit, sample));
                 }
+            }
+            else if (isOn && !double.IsNaN(sample) && isBacklog && Faults.IsNew(limit.Field))
+            {
+                _withinSince.Remove(limit.Field);
+                Faults.Clear(limit.Field);
             }
             else if (isOn && !double.IsNaN(sample))
             {

@@ -60,6 +60,10 @@ internal sealed class StateWatch
             Values?.GetValueOrDefault(state.Key) is not { } text || StateText.IsMissing(text) || StateText.AreSame(text, state.Value)
         ) != false;
 
+    /// <summary>True if this value is a new fault, while no turn has shown the last change of the same field.</summary>
+    public bool WouldHide(string field, string text) =>
+        Faults.IsWaiting(field) && Values?.GetValueOrDefault(field) != text && RuleOf(field)?.IsFault(text) == true;
+
     /// <summary>Takes the value of a state. Returns true if it has changed.</summary>
     /// <param name="isNews">False for a message that the broker repeats. It cannot renew a fault with <c>endsAfter</c>.</param>
     public bool Take(string field, string text, bool isNews = true)

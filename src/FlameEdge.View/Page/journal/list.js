@@ -21,6 +21,7 @@ const events = new Map(Object.entries({
   resumed: ["Resumed", "running"],
   limit: ["Limit", "group"],
   removed: ["Removed", "unknown"],
+  gap: ["Gap", "unknown"],
   lost: ["Lost", "warning"],
 }));
 

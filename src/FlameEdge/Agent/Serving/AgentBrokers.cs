@@ -4,6 +4,7 @@ using FlameEdge.Agent.Sites;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -14,14 +15,18 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>Connects an agent to the fleet's broker, and to its sensors' broker if they have one. It owns the connections.</summary>
 /// <remarks>It retries forever. A broker may recover, and an unattended gateway would not be restarted by hand.</remarks>
 /// <param name="mqtt">The options for the fleet's broker.</param>
+/// <param name="folder">The agent's state folder.</param>
 internal sealed partial class AgentBrokers(
     AgentId agent,
     MqttOptions mqtt,
+    string folder,
     IServiceReporter reporter,
     ILoggerFactory loggers,
     TimeProvider time
 ) : IAsyncDisposable
 {
+    private const string SessionsFile = "sensor-sessions.json";
+
     // The interval must be well below the service manager's watchdog timeout.
     private static readonly TimeSpan s_beatInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_lastPosts = TimeSpan.FromSeconds(2);
@@ -32,7 +37,7 @@ internal sealed partial class AgentBrokers(
     // Its waiters go on at once, so the monitors subscribe to answers before their first states are sent.
     private readonly TaskCompletionSource<MqttSession> _joined = new();
     private volatile MqttSession? _session;
-    private SensorConnection? _sensors;
+    private SensorFeed? _sensors;
     private DistantBoard? _board;
     private SiteConnection? _site;
     private SiteBoard? _siteBoard;
@@ -92,7 +97,19 @@ internal sealed partial class AgentBrokers(
     public DatasetLines OpenEarly(Action<string> log)
     {
         _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
-        return new(agent, new LateFeed(_joined.Task), () => _session?.Bulk, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster);
+        var feed = OpenFeed(mqtt);
+        return new(agent, feed, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
+        {
+            SensorFault = () => _session?.IsSettled == true ? feed.Fault : null,
+        };
+    }
+
+    /// <summary>Connects to the fleet's broker, and returns lines to it.</summary>
+    /// <param name="beat">Runs every few seconds between the attempts.</param>
+    public async Task<DatasetLines> OpenJoinedAsync(Func<CancellationToken, Task> beat, CancellationToken cancellationToken)
+    {
+        var feed = OpenFeed(mqtt);
+        return DatasetLines.Of(await JoinAsync(beat, cancellationToken), feed);
     }
 
     /// <summary>Returns the session at the fleet's broker. The first call connects.</summary>
@@ -126,16 +143,23 @@ internal sealed partial class AgentBrokers(
 
     private DatasetLines OpenSensors(MqttOptions options, Action<string> log)
     {
-        var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
-        _sensors = sensors;
-        reporter.HasSensorBroker(() => sensors.Link.IsConnected);
+        var sensors = OpenFeed(options);
+        reporter.HasSensorBroker(() => sensors.IsConnected);
         _board = new(_joined.Task, new(mqtt.Prefix), log);
-        _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
-        return new(agent, sensors.Feed, () => sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
-        {
-            SensorFault = () => sensors.Fault,
-        };
+        return new(agent, sensors, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster) { SensorFault = () => sensors.Fault };
     }
+
+    private SensorFeed OpenFeed(MqttOptions options) =>
+        _sensors = new(options, agent, time, loggers.CreateLogger<MqttSession>(), Path.Combine(folder, SessionsFile))
+        {
+            AlwaysConnects = options != mqtt,
+            Start = async (connection, token) =>
+            {
+                // The session reports why the fleet's broker is missing.
+                await (options == mqtt ? _joined.Task.WaitAsync(token) : Task.CompletedTask);
+                await RetryAsync(options, connection.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token);
+            },
+        };
 
     private SiteBoard OpenAlarms(MqttOptions options, Action<string> log)
     {
@@ -163,6 +187,7 @@ internal sealed partial class AgentBrokers(
     private async Task ConnectAsync(CancellationToken cancellationToken)
     {
         var session = await MqttSession.ConnectAsync(mqtt, agent, time, loggers, cancellationToken);
+        session.Sensors = _sensors is { AlwaysConnects: false } ? _sensors : null;
         _session = session;
         reporter.Connected(() => session.IsConnected);
         _joined.SetResult(session);

@@ -14,6 +14,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
@@ -39,6 +40,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly Notifier? _notifier;
     private readonly Func<string?> _sensorFault;
     private readonly SiteBoard? _site;
+    private readonly SensorFeed _feed;
     private volatile string? _outage;
     private volatile string? _alert;
     private volatile AgentLimits? _limits;
@@ -73,6 +75,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _notifier = notifier;
         _sensorFault = lines.SensorFault;
         _site = lines.Site;
+        _feed = lines.Feed;
         Models = new(state);
         _reporter = new(time);
         _collector = new TelemetryCollector(lines.Feed, state, time, log)
@@ -91,9 +94,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 DataFolder = dataFolder,
                 Models = Models,
                 Open = LeanOpening.Of(LiveClassifier.OpenerWith(engines ?? [], () => _limits?.MemoryBytes)),
-                IsListening = () => lines.Sensors()?.IsConnected == true,
-                BrokerQuiet = () => lines.Sensors()?.Quiet ?? TimeSpan.Zero,
-                Ping = () => lines.Sensors()?.Ping(),
+                IsListening = () => lines.Feed.IsConnected,
+                BrokerQuiet = () => lines.Feed.Quiet,
+                Ping = lines.Feed.Ping,
                 Connection = lines.Connection,
                 Published = () => lines.Site?.Complete(),
                 Refuse = new RefusalEvents(lines.PostEvent, time).ReportAsync,
@@ -107,6 +110,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 Time = clock ?? time,
             }
         );
+        _feed.Gap = gap => _monitors.NoteGap(gap.Length, gap.IsKept);
         Program = new(_collector, _monitors, log);
         Datasets = new TelemetryDatasets(_collector, s_firstRowsTimeout, new FileDatasets(_loader));
     }
@@ -154,13 +158,18 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 .Telemetry.Sources.Where(static one => !new TopicScope(one).IsEmpty)
                 .Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
         ];
-        using (await Program.PauseAsync(cancellationToken))
+        try
         {
+            using var paused = await Program.PauseAsync(cancellationToken);
             await _collector.ApplyAsync(sources, cancellationToken);
             await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
         }
+        finally
+        {
+            // A dataset that does not read would hold up the acknowledgements of all others.
+            await _collector.StartFoundAsync(CancellationToken.None);
+        }
 
-        await _collector.StartFoundAsync(cancellationToken);
         _notifier?.KeepOnly([
             .. settings
                 .Watched.Monitors.Select(static monitor => monitor.Dataset)
@@ -205,6 +214,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Program.CloseAsync();
+        await _feed.StopAsync();
         await _monitors.DisposeAsync();
         await _collector.DisposeAsync();
     }

@@ -114,15 +114,15 @@ internal sealed partial class AgentService(
             mqtt.RequestFolder = Path.Combine(held.Folder, "requests");
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             var journal = new AgentJournal(state, clock);
-            await using var brokers = new AgentBrokers(new(settings.Name), mqtt, notifier, loggers, time);
+            await using var brokers = new AgentBrokers(new(settings.Name), mqtt, held.Folder, notifier, loggers, time);
             var site = await brokers.OpenSiteAsync(settings, state, ReportTelemetry, stoppingToken);
-            self.HasSensorBroker = site?.Sensors() is { } link ? () => link.IsConnected : null;
+            self.HasSensorBroker = site is { Feed: var sensors } ? () => sensors.IsConnected : null;
             self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, clock));
             var follower = new ClockFollower(clock, webhooks, journal, ReportTelemetry) { Own = self.Alarms };
             site ??= Readings is null ? null : brokers.OpenEarly(ReportTelemetry);
             await using var alarms = Readings?.Alarms.Open(settings.Name, journal);
             await using var datasets = new AgentDatasets(
-                site ?? DatasetLines.Of(await brokers.JoinAsync(token => BeatAsync(follower, token), stoppingToken)),
+                site ?? await brokers.OpenJoinedAsync(token => BeatAsync(follower, token), stoppingToken),
                 state,
                 settings.DataFolder,
                 time,

@@ -1,25 +1,24 @@
 using FlameEdge.Channels;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Sites;
 
 /// <summary>Where an agent's datasets get the sensors' messages, and where their monitors publish.</summary>
-/// <param name="Sensors">Returns the connection of <paramref name="Feed"/>; null until there is one. Silence timers follow it.</param>
 /// <param name="PostEvent">Posts an event of the agent.</param>
 /// <param name="Fleet">Completes at the first connection to the fleet's broker.</param>
 /// <param name="IsCluster">True if the fleet's broker is a cluster.</param>
 internal sealed record DatasetLines(
     AgentId Agent,
-    ITopicFeed Feed,
-    Func<MqttLink?> Sensors,
+    SensorFeed Feed,
     ILiveBoard Board,
     Func<byte[], CancellationToken, Task> PostEvent,
     Task<MqttSession> Fleet,
     bool IsCluster
 )
 {
-    /// <summary>Returns why the sensors' own broker is missing; null if it is connected, or if they have none.</summary>
+    /// <summary>Returns why the sensors cannot be heard; null if they can, or if the whole agent has no broker.</summary>
     public Func<string?> SensorFault { get; init; } = static () => null;
 
     /// <inheritdoc cref="Live.MonitorHost.Connection"/>
@@ -29,11 +28,10 @@ internal sealed record DatasetLines(
     public SiteBoard? Site { get; init; }
 
     /// <summary>The lines of an agent whose sensors use the fleet's broker.</summary>
-    public static DatasetLines Of(MqttSession session) =>
+    public static DatasetLines Of(MqttSession session, SensorFeed feed) =>
         new(
             session.Agent,
-            session.Feed,
-            () => session.Bulk,
+            feed,
             session.Live,
             (json, token) => session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), json, token),
             Task.FromResult(session),
@@ -41,5 +39,6 @@ internal sealed record DatasetLines(
         )
         {
             Connection = () => session.Control.ConnectionNumber,
+            SensorFault = () => session.IsSettled ? feed.Fault : null,
         };
 }
