@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
@@ -121,10 +122,17 @@ internal static class RunSnapshot
     public static (int Round, DataDescription? Description) OriginOf(ReadOnlyMemory<byte> content)
     {
         var head = Split(content, "the tool").Head;
-        var description = head.Description is { } found
-            ? DescriptionStore.Parse(JsonSerializer.SerializeToUtf8Bytes(found, FederatedJson.Default.JsonElement))
-            : null;
-        return (head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint)?.Round ?? 0, description);
+        return (head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint)?.Round ?? 0, DescriptionOf(head));
+    }
+
+    /// <summary>The data description and the last score by class; null for what the run lacks. The model is not read.</summary>
+    /// <exception cref="PayloadException">The content is not a snapshot.</exception>
+    public static (DataDescription? Description, ConfusionMatrix? Matrix) ClassesOf(ReadOnlySequence<byte> content)
+    {
+        var length = HeadLength(content.Slice(0, Math.Min(PrefixBytes, content.Length)).ToArray(), content.Length, "the controller");
+        var head = FederatedJson.Read(content.Slice(PrefixBytes, length).ToArray(), FederatedJson.Default.SnapshotHead);
+        var scored = head.Rounds.Values.Select(ReadRound).Where(static round => round.Matrix is not null);
+        return (DescriptionOf(head), scored.MaxBy(static round => round.Round)?.Matrix);
     }
 
     /// <summary>The round records of a snapshot, oldest first.</summary>
@@ -150,6 +158,19 @@ internal static class RunSnapshot
         return job.Model is { } model && shape is not null && outputs is { } count
             ? Features.OpenWithoutEngine(model, shape, count, job.Training)
             : null;
+    }
+
+    private static DataDescription? DescriptionOf(SnapshotHead head) =>
+        head.Description is { } found
+            ? DescriptionStore.Parse(JsonSerializer.SerializeToUtf8Bytes(found, FederatedJson.Default.JsonElement))
+            : null;
+
+    private static int HeadLength(ReadOnlySpan<byte> start, long total, string reader)
+    {
+        var length = start.Length < PrefixBytes ? -1 : BinaryPrimitives.ReadInt32LittleEndian(start);
+        return length is <= 0 or > LargestHead || length > total - PrefixBytes
+            ? throw new PayloadException($"{reader} received content that is not a checkpoint")
+            : length;
     }
 
     private static RoundResult ReadRound(JsonElement json)
@@ -181,12 +202,7 @@ internal static class RunSnapshot
         string reader
     )
     {
-        var length = content.Length < PrefixBytes ? -1 : BinaryPrimitives.ReadInt32LittleEndian(content.Span);
-        if (length is <= 0 or > LargestHead || length > content.Length - PrefixBytes)
-        {
-            throw new PayloadException($"{reader} received content that is not a checkpoint");
-        }
-
+        var length = HeadLength(content.Span, content.Length, reader);
         var head = FederatedJson.Read(content.Slice(PrefixBytes, length).Span, FederatedJson.Default.SnapshotHead);
         var rest = content[(PrefixBytes + length)..];
         return head.ModelBytes is not { } model ? (head, rest, default)

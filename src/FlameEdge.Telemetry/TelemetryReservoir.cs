@@ -1,16 +1,21 @@
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>A uniform random sample of bounded size from a stream of rows. The same stream and seed keep the same rows.</summary>
-/// <remarks>Not thread-safe. In a balanced reservoir, each class has an equal share of the places and is sampled separately.</remarks>
+/// <summary>A random sample of bounded size from a stream of rows. The same stream and seed keep the same rows.</summary>
+/// <remarks>
+/// Not thread-safe. A class with at most <see cref="RowCopies.OfClass"/> rows gives none to a larger class, and is sampled separately. In a
+/// balanced reservoir, each class has an equal share of the places.
+/// </remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
 internal sealed class TelemetryReservoir
 {
     private readonly TelemetryReservoirSettings _settings;
     private readonly TelemetryRow?[] _rows;
     private readonly long[] _seen;
+    private readonly long[] _seenOfClass;
     private readonly int[] _counts;
 
     // For each part, no place before this one is free.
@@ -21,12 +26,16 @@ internal sealed class TelemetryReservoir
         _settings = settings;
         _rows = new TelemetryRow?[settings.Capacity];
         _seen = new long[settings.Balanced ? classCount : 1];
+        _seenOfClass = new long[classCount];
         _counts = new int[classCount];
         _filled = new int[_seen.Length];
     }
 
     /// <summary>The number of rows offered so far, per class if the reservoir is balanced.</summary>
     public IReadOnlyList<long> Seen => _seen;
+
+    /// <summary>The number of rows of each class that were offered so far.</summary>
+    public IReadOnlyList<long> SeenOfClass => _seenOfClass;
 
     /// <summary>The stored rows, in the order of their places.</summary>
     public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
@@ -43,17 +52,21 @@ internal sealed class TelemetryReservoir
         var part = _settings.Balanced ? row.Label : 0;
         var (start, length) = PartOf(part);
         var number = _seen[part]++;
+        _seenOfClass[row.Label]++;
 
         // The draw depends on the row's number alone, so that a restart goes on with the same choices.
-        var place = FreePlaceOf(part) ?? (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
-        if (place >= length)
+        var draw = new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble();
+        var drawn = (long)(draw * (number + 1));
+        int? uniform = drawn < length ? (int)drawn : null;
+        var chosen = FreePlaceOf(part) ?? (_seen.Length == _counts.Length ? uniform : SparingSmallClasses(row.Label, draw, uniform));
+        if (chosen is not { } place)
         {
             return null;
         }
 
         row = row with { Number = number };
-        Put(start + (int)place, row);
-        return (start + (int)place, row);
+        Put(start + place, row);
+        return (start + place, row);
     }
 
     /// <summary>Restores the state of an earlier run.</summary>
@@ -67,6 +80,17 @@ internal sealed class TelemetryReservoir
         foreach (var (place, row) in kept.Where(entry => entry.Place >= 0 && entry.Place < _rows.Length))
         {
             Put(place, row);
+        }
+    }
+
+    /// <summary>Restores <see cref="SeenOfClass"/>, after the rows. Counts that were not stored are estimated from the rows.</summary>
+    public void RestoreClasses(IReadOnlyList<long> seenOfClass)
+    {
+        var seenPerRow = _seen.Aggregate(0.0, static (sum, count) => sum + count) / Math.Max(1, Count);
+        for (var label = 0; label < _counts.Length; label++)
+        {
+            var seen = label < seenOfClass.Count ? seenOfClass[label] : (long)(seenPerRow * _counts[label]);
+            _seenOfClass[label] = Math.Clamp(seen, _counts[label], long.MaxValue / 2);
         }
     }
 
@@ -84,6 +108,28 @@ internal sealed class TelemetryReservoir
         _seen[part] = Math.Max(_seen[part], Math.Max(row.Number, free) + 1);
         return place;
     }
+
+    // The place of the row that a new one replaces in a full reservoir; null if it replaces none.
+    private int? SparingSmallClasses(int label, double draw, int? uniform)
+    {
+        var own = _counts[label];
+        if (own < RowCopies.OfClass && _counts.Max() is var most && most > own + 1)
+        {
+            return PlaceOf(Array.IndexOf(_counts, most), (int)(draw * most));
+        }
+
+        if (uniform is { } place && _rows[place] is { } former && _counts[former.Label] > RowCopies.OfClass)
+        {
+            return place;
+        }
+
+        // The rows of a rare class are a sample of that class, so a later incident gets its share.
+        var share = Math.Min(own, RowCopies.OfClass);
+        var amongOwn = draw * _seenOfClass[label];
+        return amongOwn < share ? PlaceOf(label, Math.Min(own - 1, (int)(amongOwn * ((double)own / share)))) : null;
+    }
+
+    private int PlaceOf(int label, int rank) => _rows.Index().Where(one => one.Item?.Label == label).ElementAt(rank).Index;
 
     // A reservoir whose capacity was raised has free places, however many rows it has seen.
     private int? FreePlaceOf(int part)

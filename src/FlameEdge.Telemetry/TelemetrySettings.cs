@@ -416,13 +416,13 @@ public sealed class TelemetryRule
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 }
 
-/// <summary>How many rows the agent keeps. Every row has the same chance to stay, whenever it came.</summary>
+/// <summary>How many rows the agent keeps. It chooses them at random, and keeps up to 200 of each class.</summary>
 public sealed class TelemetryReservoirSettings
 {
     /// <summary>The maximum number of rows: 1 to 100000, and at most 64 MB. For raw samples, the default shrinks to fit.</summary>
     public int Capacity { get; set; } = 2000;
 
-    /// <summary><c>true</c> gives each class the same share of the rows, so that rare classes stay.</summary>
+    /// <summary><c>true</c> gives each class the same share of the rows.</summary>
     public bool Balanced { get; set; }
 
     /// <summary>The minimum number of rows. A job waits until the dataset has them.</summary>

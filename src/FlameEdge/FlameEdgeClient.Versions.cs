@@ -24,7 +24,7 @@ public sealed partial class FlameEdgeClient
     public Task<JobStatus> WithdrawVersionAsync(string version, CancellationToken cancellationToken = default) =>
         DecideAsync(version, VersionDecision.Withdrawn, cancellationToken);
 
-    /// <summary>Accepts a version that is on trial, or whose trial has ended without a vote.</summary>
+    /// <summary>Accepts a version that is on trial, whose trial has ended without a vote, or that has not learned a class.</summary>
     /// <inheritdoc cref="WithdrawVersionAsync" path="/*[not(self::summary)]"/>
     public Task<JobStatus> AcceptVersionAsync(string version, CancellationToken cancellationToken = default) =>
         DecideAsync(version, VersionDecision.Accepted, cancellationToken);

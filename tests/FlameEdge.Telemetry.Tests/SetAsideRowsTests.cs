@@ -76,7 +76,7 @@ public sealed class SetAsideRowsTests
         var narrow = await OpenAsync(s_changes[3]);
         Assert.Equal(40, narrow.Store.AsideCount);
 
-        await narrow.Store.DiscardAsync([40], new(mostTopics: 1), CancellationToken.None);
+        await narrow.Store.DiscardAsync(new(new(), classCount: 2), new(mostTopics: 1), CancellationToken.None);
 
         Assert.Empty(await _state.ListAsync("telemetry_aside", CancellationToken.None));
         Assert.Equal(narrow.Rows, (await OpenAsync(s_changes[3] + s_changes[8])).Rows);
@@ -109,7 +109,7 @@ public sealed class SetAsideRowsTests
             }
         }
 
-        await store.SaveAsync(reservoir.Seen, new(mostTopics: 1), CancellationToken.None);
+        await store.SaveAsync(reservoir, new(mostTopics: 1), CancellationToken.None);
         return ([.. reservoir.Rows.Select(row => $"{string.Join(' ', row.Features)} {settings.Classes[row.Label]}")], store, line);
     }
 }

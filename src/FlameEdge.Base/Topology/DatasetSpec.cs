@@ -1,4 +1,5 @@
 using FlameEdge.Files;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Topology;
 
@@ -90,6 +91,9 @@ public sealed record DatasetSpec
 
     /// <summary>True if the rows of small classes are loaded too. A Canoe site learns them, and applies the floor when it sends.</summary>
     internal bool KeepsSmallClasses { get; init; }
+
+    /// <summary>The rows that the agent has kept from earlier runs; null unless a trainer of a repeating job reads the dataset.</summary>
+    internal RowCopies? Copies { get; init; }
 
     /// <summary>Every file that the dataset names.</summary>
     internal IEnumerable<string> Files =>

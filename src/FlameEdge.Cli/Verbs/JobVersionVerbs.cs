@@ -21,7 +21,7 @@ internal static class JobVersionVerbs
     public static Command Accept() =>
         Create(
             "accept",
-            "Accept a version that is on trial, or on which no gateway has voted.",
+            "Accept a version that is on trial, has no vote, or has not learned a class.",
             "; JOB@VERSION makes sure that it is this version",
             static _ => VersionDecision.Accepted
         );

@@ -37,7 +37,8 @@ internal sealed record AgentTask
     public IReadOnlyDictionary<string, string>? CurrentModels { get; init; }
 
     /// <summary>
-    /// Folders that the agent deletes, each as <c>JOB.GENERATION</c>. Other jobs that are not listed keep their state.
+    /// Folders that the agent deletes, each as <c>JOB.GENERATION</c>. Other jobs that are not listed keep their state. A name can also
+    /// mean the copies of a repeating job's rows.
     /// </summary>
     public IReadOnlyList<string>? Remove { get; init; }
 
@@ -46,6 +47,9 @@ internal sealed record AgentTask
 
     /// <summary>Why the agent gets no model of a job that it asks for, by the name that it uses.</summary>
     public IReadOnlyDictionary<string, string>? RefusedModels { get; init; }
+
+    /// <summary>The classes that people have given up, by the name of a job in <see cref="Models"/>. Its new models need not know them.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>>? GivenUp { get; init; }
 
     /// <summary>Runs that have left the task because they have completed, each as <c>JOB.GENERATION</c>.</summary>
     public IReadOnlyList<string>? Completed { get; init; }

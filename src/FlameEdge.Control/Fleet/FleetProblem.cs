@@ -7,7 +7,8 @@ namespace FlameEdge.Control.Fleet;
 public sealed record FleetProblem
 {
     /// <summary>
-    /// <c>lost</c>, <c>isolated</c>, <c>failed-job</c>, <c>unusable-model</c>, <c>refused-model</c>, <c>no-vote</c>, <c>upgrade</c> or
+    /// <c>lost</c>, <c>isolated</c>, <c>failed-job</c>, <c>unusable-model</c>, <c>refused-model</c>, <c>no-vote</c>,
+    /// <c>forgotten-class</c>, <c>upgrade</c> or
     /// <c>old-rights</c>. Readers add <c>dead-controller</c> themselves. Accept values that you do not know.
     /// </summary>
     public required string Kind { get; init; }

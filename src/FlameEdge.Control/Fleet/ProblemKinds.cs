@@ -11,9 +11,10 @@ internal static class ProblemKinds
     public const string UnusableModel = "unusable-model";
     public const string RefusedModel = "refused-model";
     public const string NoVote = "no-vote";
+    public const string ForgottenClass = "forgotten-class";
     public const string Upgrade = "upgrade";
 
     /// <summary>The kinds that a controller lists.</summary>
     public static IReadOnlyList<string> Listed { get; } =
-    [Lost, FailedJob, UnusableModel, RefusedModel, NoVote, Upgrade, Isolated, OldRights];
+    [Lost, FailedJob, UnusableModel, RefusedModel, NoVote, ForgottenClass, Upgrade, Isolated, OldRights];
 }

@@ -34,6 +34,11 @@ internal sealed record JobDocument
 
     /// <summary>SHA-256 of the checkpoint whose model the top aggregator starts from, if an earlier run of the job has left one.</summary>
     public string? Start { get; init; }
+
+    /// <summary>
+    /// In a job that repeats, the name under which trainers keep copies of rows: 12 hexadecimal digits. It is the same in all runs.
+    /// </summary>
+    public string? Series { get; init; }
 }
 
 /// <summary>A worker and the agent that runs it.</summary>

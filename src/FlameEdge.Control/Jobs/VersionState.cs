@@ -18,7 +18,7 @@ public enum VersionState
     [JsonStringEnumMemberName("trial")]
     Trial,
 
-    /// <summary>It has not passed its trial, or no gateway has voted on it.</summary>
+    /// <summary>It has not passed its trial, no gateway has voted on it, or it has not learned a class of the current version.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
 

@@ -28,6 +28,11 @@ internal static class DataLine
             parts.Add(Listed(report.Classes.Where(found => found.Rows > 0), found => $"{Excerpt.Of(found.Name)} {found.Rows}"));
         }
 
+        if (report.Copied > 0)
+        {
+            parts.Add($"with {report.Copied} rows of earlier runs");
+        }
+
         if ((description?.Features ?? report.Columns) is { Count: > 0 } features)
         {
             var values = report.Window is { IsRaw: true } ? "the samples" : $"{features.Count} features";

@@ -39,7 +39,12 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
         var described = ByFile(present, reports) is { KeepsScale: true } kept
             ? kept
             : ByFile(ConstantColumns.Mend(await complete(present)), reports);
-        if (job.Rounds.Count == 0 || start?.Description is not { } known)
+        return job.Rounds.Count == 0 ? described : LearnedClasses.AddTo(ByLastRun(described, present), reports, start?.Description);
+    }
+
+    private DataDescription ByLastRun(DataDescription described, DataDescription present)
+    {
+        if (start?.Description is not { } known)
         {
             return described;
         }

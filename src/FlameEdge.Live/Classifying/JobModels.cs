@@ -51,6 +51,9 @@ internal sealed class JobModels(IStateStore state)
     /// <summary>Why the controller offers no model, by the model's name.</summary>
     internal IReadOnlyDictionary<string, string>? Refusals { get; set; }
 
+    /// <summary>The classes that people have given up, by job.</summary>
+    internal IReadOnlyDictionary<string, IReadOnlyList<string>>? GivenUp { get; set; }
+
     /// <summary>For each offered model that is on trial in the fleet, the SHA-256 of the job's current version.</summary>
     internal IReadOnlyDictionary<string, string>? CurrentOfTrials { get; set; }
 

@@ -9,6 +9,9 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
     // A fault with a smaller share of an alarm's windows was not its cause.
     private const double ShareOfAlarm = 1.0 / 3;
 
+    /// <summary>The classes that people have given up. The new model need not know them.</summary>
+    public IReadOnlyList<string> GivenUp { get; init; } = [];
+
     /// <summary>The number of windows that <see cref="Fault"/> has compared.</summary>
     public int Compared { get; private set; }
 
@@ -18,7 +21,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
     /// <param name="windows">The devices' recent windows.</param>
     public string? Fault(IReadOnlyList<LabelledRow> heldAside, IReadOnlyList<LabelledRow> learned, IReadOnlyList<TrialWindow> windows)
     {
-        if (current.Classes.Except(tried.Classes).FirstOrDefault() is { } gone)
+        if (current.Classes.Except(tried.Classes).Except(GivenUp).FirstOrDefault() is { } gone)
         {
             return $"it does not know the class '{gone}'";
         }
@@ -109,7 +112,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         {
             var same = one.Count(static answer => answer.New == answer.Old);
             Compared += one.Count();
-            if (!judged.Contains(one.Key) && IsTooFew(same, one.Count()))
+            if (!judged.Contains(one.Key) && !GivenUp.Contains(one.Key) && IsTooFew(same, one.Count()))
             {
                 var advice = faults.Contains(one.Key) ? ", which had an alarm. If that was a false alarm, answer 'usual' for its time" : "";
                 return $"it gives another class to {one.Count() - same} of the last {one.Count()} windows of '{one.Key}'{advice}";
@@ -120,7 +123,10 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
     }
 
     private List<Answer> AnswersTo(IReadOnlyList<LabelledRow> rows) =>
-        [.. rows.Select(row => new Answer(row.Class, Named(current, row.Values), Named(tried, row.Values)))];
+        [
+            .. rows.Where(row => !GivenUp.Contains(row.Class))
+                .Select(row => new Answer(row.Class, Named(current, row.Values), Named(tried, row.Values))),
+        ];
 
     // A row's label, and the classes that the current and the new model give it.
     private sealed record Answer(string Class, string? Old, string? New);

@@ -36,7 +36,8 @@ internal sealed class ModelComparison(DatasetMonitor monitor, IWindowHistory his
         var heldAside = await labelled.HeldAsideAsync(cancellationToken);
         var learned = await labelled.LearnedAsync(cancellationToken);
         var recent = await TrialWindowsAsync(cancellationToken);
-        var judge = new TrialJudge(current, tried, [.. monitor.Terms.AlarmClasses]);
+        var givenUp = host.Models?.GivenUp?.GetValueOrDefault(monitor.Terms.Model ?? string.Empty);
+        var judge = new TrialJudge(current, tried, [.. monitor.Terms.AlarmClasses]) { GivenUp = givenUp ?? [] };
         return new(await Task.Run(() => judge.Fault(heldAside, learned, recent), cancellationToken), judge.Compared);
     }
 

@@ -1,4 +1,5 @@
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
@@ -71,11 +72,8 @@ internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings se
                 .Where(static one => one.Row is not null)
                 .ToDictionary(static one => one.Index, static one => one.Row!); // The nulls are left out.
             var moved = new HashSet<TelemetryDocument>(ReferenceEqualityComparer.Instance);
-            foreach (
-                var (index, row) in set
-                    .Form.Convert(rows.Select(static one => (one.Key, one.Value)), form)
-                    .Where(one => trial.TryAdd(one.Row) is not null)
-            )
+            var converted = set.Form.Convert(rows.Select(static one => (one.Key, one.Value)), form);
+            foreach (var (index, row) in SmallClassesFirst(converted).Where(one => trial.TryAdd(one.Row) is not null))
             {
                 var isWhole = CountValues(row) >= CountValues(rows[index]);
                 chosen.Add((row, isWhole ? null : set.Id));
@@ -92,6 +90,13 @@ internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings se
                 Placed[place] = TelemetryDocument.Of(row) with { CopyOf = copyOf };
             }
         }
+    }
+
+    // The classes take turns for their first rows, so that a smaller reservoir keeps the rare ones.
+    private static IEnumerable<(int Place, TelemetryRow Row)> SmallClassesFirst(IEnumerable<(int Place, TelemetryRow Row)> rows)
+    {
+        Dictionary<int, int> counts = [];
+        return rows.OrderBy(one => Math.Min(RowCopies.OfClass + 1, counts[one.Row.Label] = counts.GetValueOrDefault(one.Row.Label) + 1));
     }
 
     private static int CountValues(TelemetryRow row) => row.Features.Count(static value => !float.IsNaN(value));

@@ -64,8 +64,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
     public async Task DiscardAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
-        await _store.SaveAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
-        await _store.DiscardAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
+        await _store.SaveAsync(_reservoir, _intake.Taken, cancellationToken);
+        await _store.DiscardAsync(_reservoir, _intake.Taken, cancellationToken);
     }
 
     /// <summary>The settings with the added classes: all of them, or those that a job has.</summary>
@@ -231,7 +231,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         using var bound = new CancellationTokenSource(s_stopTimeout, _time);
         using var held = await _gate.EnterAsync(bound.Token);
         Keep(_intake.Tick(isEnding: true));
-        await _store.SaveAsync(_reservoir.Seen, _intake.Taken, bound.Token);
+        await _store.SaveAsync(_reservoir, _intake.Taken, bound.Token);
         try
         {
             await _intakeStore.SaveAsync(_reservoir.Seen.Sum(), isEnding: true, bound.Token);
@@ -445,7 +445,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         try
         {
-            await _store.SaveAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
+            await _store.SaveAsync(_reservoir, _intake.Taken, cancellationToken);
             await _intakeStore.SaveAsync(_reservoir.Seen.Sum(), isEnding: false, cancellationToken);
             _savedAt = _time.GetTimestamp();
             _faults.StoringWorks();

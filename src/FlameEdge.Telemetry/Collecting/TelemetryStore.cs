@@ -46,7 +46,8 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         if (StoredContent.Read(owner, () => stored.Matches(_form)))
         {
             StoredContent.Read(owner, () => reservoir.Restore(head.Seen, documents.Select(Read).OfType<(int, TelemetryRow)>()));
-            await (head.Form is null ? state.CommitAsync([Head(head.Seen, taken)], cancellationToken) : default);
+            reservoir.RestoreClasses(head.SeenOfClass ?? []);
+            await (head.Form is null ? state.CommitAsync([Head(reservoir, taken)], cancellationToken) : default);
             return null;
         }
 
@@ -57,13 +58,14 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         {
             reservoir.Restore(stored.CanBecome(_form) ? stored.Convert(head.Seen, _form, settings.Reservoir.Balanced) : [], []);
             refit.Run(SetsOf(stored, documents, aside));
+            reservoir.RestoreClasses(stored.CanBecome(_form) ? stored.Convert(head.SeenOfClass ?? [], _form) : []);
         });
         _aside = [.. refit.Aside.Select(static one => one.Set)];
 
         // All rows are rewritten in one commit, so a kill leaves either the old rows or the new ones.
         await state.CommitAsync(
             [
-                Head(reservoir.Seen, taken),
+                Head(reservoir, taken),
                 .. Replace(Collection, documents, refit.Placed.Select(row => (KeyOf(row.Key), row.Value))),
                 .. Replace(
                     AsideCollection,
@@ -80,10 +82,10 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     }
 
     /// <summary>Deletes the rows that are set aside.</summary>
-    public async Task DiscardAsync(IReadOnlyList<long> seen, TakenReadings taken, CancellationToken cancellationToken)
+    public async Task DiscardAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
     {
         var aside = await RowsAsync(AsideCollection, cancellationToken);
-        await state.CommitAsync([Head(seen, taken, aside: []), .. Replace(AsideCollection, aside, [])], cancellationToken);
+        await state.CommitAsync([Head(reservoir, taken, aside: []), .. Replace(AsideCollection, aside, [])], cancellationToken);
         _aside = [];
     }
 
@@ -91,7 +93,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     public void Put(int place, TelemetryRow row) => _changed[place] = row;
 
     /// <summary>Writes all changes with the counts they belong to, together or not at all.</summary>
-    public async Task SaveAsync(IReadOnlyList<long> seen, TakenReadings taken, CancellationToken cancellationToken)
+    public async Task SaveAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
     {
         if (_changed.Count == 0)
         {
@@ -100,7 +102,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
         await state.CommitAsync(
             [
-                Head(seen, taken),
+                Head(reservoir, taken),
                 .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(TelemetryDocument.Of(entry.Value)))),
             ],
             cancellationToken
@@ -112,12 +114,12 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     private string KeyOf(long place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
 
-    private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken, RowSet[]? aside = null) =>
+    private StateChange Head(TelemetryReservoir reservoir, TakenReadings taken, RowSet[]? aside = null) =>
         new(
             Collection,
             HeadKey,
             JsonSerializer.SerializeToUtf8Bytes(
-                new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form, aside ?? _aside),
+                new TelemetryHead(Meaning(), [.. reservoir.Seen], taken.ToBytes(), _form, aside ?? _aside, [.. reservoir.SeenOfClass]),
                 TelemetryStoreJson.Default.TelemetryHead
             )
         );
@@ -185,10 +187,17 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 }
 
 /// <summary>
-/// The head of a stored reservoir: the meaning of its rows, the counts of offered rows, the readings taken, the form, and the sets
-/// that are aside. Older heads lack the last three.
+/// The head of a stored reservoir: the meaning of its rows, the counts of offered rows, the readings taken, the form, the sets
+/// that are aside, and the counts of offered rows by class. Older heads lack the last four.
 /// </summary>
-internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken = null, TelemetryForm? Form = null, RowSet[]? Aside = null);
+internal sealed record TelemetryHead(
+    string Meaning,
+    long[] Seen,
+    byte[]? Taken = null,
+    TelemetryForm? Form = null,
+    RowSet[]? Aside = null,
+    long[]? SeenOfClass = null
+);
 
 /// <summary>JSON of stored reservoirs, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

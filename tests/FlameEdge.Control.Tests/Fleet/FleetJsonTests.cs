@@ -177,6 +177,7 @@ public sealed class FleetJsonTests
                     Withdrawn = [Hash],
                     CurrentModels = new Dictionary<string, string> { ["j"] = "cd34" },
                     RefusedModels = new Dictionary<string, string> { ["k"] = "r" },
+                    GivenUp = new Dictionary<string, IReadOnlyList<string>> { ["j"] = ["worn"] },
                     Models = new Dictionary<string, string> { ["j"] = Hash },
                     Jobs =
                     [
@@ -198,7 +199,7 @@ public sealed class FleetJsonTests
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
                     + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"learnsWholeFile":true}]"""
                     + ""","isDraining":true,"models":{"j":"ab12"},"currentModels":{"j":"cd34"}"""
-                    + ""","remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}"""
+                    + ""","remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"},"givenUp":{"j":["worn"]}"""
                     + ""","completed":["j.e"]}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
@@ -271,11 +272,12 @@ public sealed class FleetJsonTests
                     Workers = [new("w_0", "gw1", "rows", s_labels, 1), new("top_0", "gw2", null, s_labels, 2)],
                     OnBoard = new Dictionary<string, string> { ["rows"] = "room" },
                     Start = Hash,
+                    Series = "ef56",
                 },
                 """{"job":"j","generation":"g","revision":1,"text":{"job":"j"}"""
                     + ""","workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},"""
                     + """{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}]"""
-                    + ""","files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
+                    + ""","files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12","series":"ef56"}""",
                 """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
             },
             {

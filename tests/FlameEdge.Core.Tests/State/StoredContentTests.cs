@@ -60,7 +60,7 @@ public sealed class StoredContentTests
         var sound = new MemoryStateStore();
         var store = new TelemetryStore(sound, settings);
         store.Put(0, new([1], 0));
-        await store.SaveAsync([1], new(16), Token);
+        await store.SaveAsync(new(settings.Reservoir, settings.Classes.Count), new(16), Token);
         var documents = await sound.ListAsync("telemetry", Token);
         List<Exception?> errors = [];
 

@@ -119,8 +119,10 @@ internal static class StateParsers
         var state = new MemoryStateStore();
         var store = new TelemetryStore(state, sensors.Settings);
         var (intake, rows) = sensors.Play(sensors.Seed, new());
+        var reservoir = new TelemetryReservoir(sensors.Settings.Reservoir, Math.Max(1, sensors.Settings.Classes.Count));
+        reservoir.Offer(rows[0]);
         store.Put(0, rows[0]);
-        await store.SaveAsync([0, 1], intake.Taken, default);
+        await store.SaveAsync(reservoir, intake.Taken, default);
         var documents = await state.ListAsync(Rows, default);
         return Parts.Join(documents.OrderBy(static one => one.Key, StringComparer.Ordinal).Select(static one => one.Value));
     }

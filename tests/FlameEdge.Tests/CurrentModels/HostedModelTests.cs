@@ -56,8 +56,16 @@ public sealed class HostedModelTests : IDisposable
 
             name = "second";
             await client.SubmitTextAsync(Job, cancellationToken: Token);
-            await Eventually.HoldsAsync(() => Answer(model).Class == "second", service.Log.ToString);
             await client.WatchJobAsync("presses", Token).LastAsync(Token);
+
+            // The second run has no row of the first one's class.
+            await Eventually.HoldsAsync(
+                async () => (await client.ListProblemsAsync(Token)).Problems.Any(static one => one.Kind == "forgotten-class"),
+                fleet.Log.ToString
+            );
+            Assert.Equal((first, "first"), Answer(model));
+            await client.AcceptVersionAsync("presses", Token);
+            await Eventually.HoldsAsync(() => Answer(model).Class == "second", service.Log.ToString);
             await client.ControlAsync("presses", JobCommand.PreviousModel, Token);
             await Eventually.HoldsAsync(() => Answer(model) == (first, "first"), service.Log.ToString);
             Assert.DoesNotContain("dropped a packet", $"{fleet.Log}{service.Log}", StringComparison.Ordinal);

@@ -143,6 +143,14 @@ public sealed record DataDescription
     [JsonInclude]
     internal IReadOnlyList<string>? Doubts { get; init; }
 
+    /// <summary>The classes of which the run has learned no row; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? Unlearned { get; init; }
+
+    /// <summary>The classes of earlier runs that people have removed or corrected; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? Removed { get; init; }
+
     /// <summary>True if the network has the steps of a predictor in front, and so takes rows as they are measured.</summary>
     internal bool IsScaledInModel => KeepsScale && Standardize == "none";
 

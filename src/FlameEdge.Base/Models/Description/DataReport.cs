@@ -144,6 +144,16 @@ public sealed record DataReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int Withheld { get; init; }
 
+    /// <summary>The classes of earlier runs that people have removed or corrected; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? Removed { get; init; }
+
+    /// <summary>The number of rows that the agent has added from earlier runs.</summary>
+    internal int Copied { get; init; }
+
+    /// <summary>The rows that the agent should keep for later runs; null if it keeps none.</summary>
+    internal RowCopies? Copies { get; init; }
+
     /// <summary>What the floor withholds, one line each, for the worker's warnings.</summary>
     internal IReadOnlyList<string> FloorNotes
     {

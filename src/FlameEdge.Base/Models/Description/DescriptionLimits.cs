@@ -24,6 +24,8 @@ internal static class DescriptionLimits
         Pictures(description.Format, description.IsTexture, description.Bits);
         Present(description.Features, "features");
         Names(description.Classes, DescriptionText.MaxItems, "class");
+        Names(description.Unlearned ?? [], DescriptionText.MaxItems, "class");
+        Names(description.Removed ?? [], DescriptionText.MaxItems, "class");
         Require(
             description.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems),
             $"{description.ClassCount} classes are not possible"
@@ -66,6 +68,7 @@ internal static class DescriptionLimits
             "its classes are numbered, but one of them is not a number"
         );
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
+        Names(report.Removed ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Csv(report.Csv);

@@ -12,5 +12,9 @@ internal sealed record EndedRun(string Name, HashSet<string> Agents, bool IsUnwa
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCompleted { get; init; }
 
+    /// <summary>True if it names the copies of a repeating job's rows. They stay until the job is deleted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSeries { get; init; }
+
     public bool IsOf(string job) => Name.StartsWith($"{job}.", StringComparison.Ordinal);
 }

@@ -22,18 +22,17 @@ internal sealed class FolderRemovals(FleetView fleet)
         Add(former, AgentsOf(former), isUnwanted: false);
 
         // The oldest stays, because it is the last run that had a model.
-        var waiting = Runs.FindAll(run => !run.IsUnwanted && run.IsOf(former.Job));
+        var waiting = Runs.FindAll(run => run is { IsUnwanted: false, IsSeries: false } && run.IsOf(former.Job));
         waiting.Skip(1).SkipLast(MaxWaitingOfJob - 1).ToList().ForEach(run => Runs.Remove(run));
     }
 
     /// <summary>Has the folders of a job's earlier runs deleted.</summary>
-    public void RemoveEarlier(string job) =>
-        Runs = Runs.ConvertAll(run => !run.IsUnwanted && run.IsOf(job) ? run with { IsUnwanted = true } : run);
+    public void RemoveEarlier(string job) => Remove(run => !run.IsSeries && run.IsOf(job));
 
-    /// <summary>Has all folders of a job deleted, including those that only the agents' messages name.</summary>
+    /// <summary>Has a job's copies of rows and all its folders deleted, including those that only the agents' messages name.</summary>
     public void RemoveJob(string job, JobRecord? record)
     {
-        RemoveEarlier(job);
+        Remove(run => run.IsOf(job));
         if (record is not null)
         {
             Add(record, AgentsOf(record), isUnwanted: true);
@@ -50,7 +49,9 @@ internal sealed class FolderRemovals(FleetView fleet)
     {
         var current = records
             .Where(record => AgentsOf(record).Contains(agent))
-            .Select(static record => new RunName(record.Job, record.Generation));
+            .SelectMany(static record =>
+                new[] { record.Generation, record.Series }.OfType<string>().Select(id => new RunName(record.Job, id))
+            );
         var earlier = Runs.Where(run => run.Agents.Contains(agent)).Select(static run => run.Name);
         foreach (var name in current.Concat(fleet.Find(agent)?.Runs ?? []).Select(static run => $"{run}").Concat(earlier).ToList())
         {
@@ -61,8 +62,10 @@ internal sealed class FolderRemovals(FleetView fleet)
     /// <summary>Takes back the deletion of the current runs on an agent, because it may not have read its task yet.</summary>
     public void KeepOn(string agent, IEnumerable<JobRecord> records)
     {
-        var current = records.Select(static record => $"{record.Job}.{record.Generation}").ToHashSet(StringComparer.Ordinal);
-        Runs.FindAll(run => current.Contains(run.Name)).ForEach(run => run.Agents.Remove(agent));
+        var current = records
+            .SelectMany(static record => new[] { $"{record.Job}.{record.Generation}", $"{record.Job}.{record.Series}" })
+            .ToHashSet(StringComparer.Ordinal);
+        Runs.FindAll(run => run.IsUnwanted && current.Contains(run.Name)).ForEach(run => run.Agents.Remove(agent));
     }
 
     /// <summary>Follows an agent's new name.</summary>
@@ -93,10 +96,20 @@ internal sealed class FolderRemovals(FleetView fleet)
             .Concat(record.FormerAgents)
             .Select(agent => record.Replaced.GetValueOrDefault(agent, agent));
 
-    private void Add(JobRecord record, IEnumerable<string> agents, bool isUnwanted) =>
-        Add($"{record.Job}.{record.Generation}", agents, isUnwanted, record.Outcome == JobPhase.Completed);
+    private void Remove(Predicate<EndedRun> isMeant) =>
+        Runs = Runs.ConvertAll(run => !run.IsUnwanted && isMeant(run) ? run with { IsUnwanted = true } : run);
 
-    private void Add(string name, IEnumerable<string> agents, bool isUnwanted, bool isCompleted = false)
+    private void Add(JobRecord record, IEnumerable<string> agents, bool isUnwanted)
+    {
+        List<string> all = [.. agents];
+        Add($"{record.Job}.{record.Generation}", all, isUnwanted, record.Outcome == JobPhase.Completed);
+        if (record.Series is { } series)
+        {
+            Add($"{record.Job}.{series}", all, isUnwanted, isSeries: true);
+        }
+    }
+
+    private void Add(string name, IEnumerable<string> agents, bool isUnwanted, bool isCompleted = false, bool isSeries = false)
     {
         if (Runs.FindLast(run => run.Name == name && run.IsUnwanted == isUnwanted) is { } known)
         {
@@ -104,7 +117,7 @@ internal sealed class FolderRemovals(FleetView fleet)
             return;
         }
 
-        Runs.Add(new(name, [.. agents], isUnwanted) { IsCompleted = isCompleted });
+        Runs.Add(new(name, [.. agents], isUnwanted) { IsCompleted = isCompleted, IsSeries = isSeries });
         Runs.RemoveRange(0, Math.Max(0, Runs.Count - MaxRuns));
     }
 }

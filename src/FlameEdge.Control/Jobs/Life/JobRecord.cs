@@ -146,6 +146,9 @@ internal sealed class JobRecord
     /// <summary>The version that this run starts from; null if it starts from the seed or from the job's file.</summary>
     public RunStart? Start { get; set; }
 
+    /// <summary>The name under which agents keep copies of the job's rows; null until a run repeats.</summary>
+    public string? Series { get; set; }
+
     /// <summary>What operators should know about the start of this run.</summary>
     public string? StartNote { get; set; }
 

@@ -72,6 +72,7 @@ internal static class JobTable
                 ], // Only workers with an agent are selected, so Agent is not null.
                 Files = record.Files,
                 Start = record.Start?.Checkpoint,
+                Series = NextRun.LearnsAgain(record) ? record.Series : null,
                 OnBoard = OnBoard(record),
             },
             FleetJson.Default.JobDocument

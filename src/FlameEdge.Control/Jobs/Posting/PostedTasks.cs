@@ -126,6 +126,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
                 ? Fit(task with { Withdrawn = [.. left.SkipLast(1)] })
             : task.RefusedModels is not null ? Fit(task with { RefusedModels = null })
             : task.Remove is { } folders ? Fit(task with { Remove = folders.Count > 1 ? [.. folders.Take(folders.Count * 3 / 4)] : null })
+            : task.GivenUp is not null ? Fit(task with { GivenUp = null })
             : task.CurrentModels is not null ? Fit(task with { CurrentModels = null })
             : null;
     }
@@ -137,6 +138,9 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         && (last.Models is null || next.Models?.SequenceEqual(last.Models) == true)
         && (last.RefusedModels?.AsEnumerable() ?? []).SequenceEqual(next.RefusedModels?.AsEnumerable() ?? [])
         && (last.CurrentModels?.AsEnumerable() ?? []).SequenceEqual(next.CurrentModels?.AsEnumerable() ?? [])
+        && (last.GivenUp?.Values.SelectMany(static names => names) ?? []).SequenceEqual(
+            next.GivenUp?.Values.SelectMany(static names => names) ?? []
+        )
         && (last.Withdrawn ?? []).SequenceEqual(next.Withdrawn ?? [])
         && next.Remove?.Except(last.Remove ?? []).Any() != true;
 }

@@ -16,10 +16,13 @@ internal static class JobNotices
             var record = life.Record;
 
             // A version that a later run has replaced during its trial is refused too, but is not the newest.
-            // A version without a vote is reported as a problem.
+            // A version without a vote, or without a class, is reported as a problem.
             foreach (var result in record.Results)
             {
-                if (result is { Versions: [{ State: VersionState.Refused, HasNoVote: false } version, ..], Refusal: { } why })
+                if (
+                    result is
+                    { Versions: [{ State: VersionState.Refused, HasNoVote: false, Forgotten: null } version, ..], Refusal: { } why }
+                )
                 {
                     var run = string.Create(CultureInfo.InvariantCulture, $"{version.Serial} {version.Time?.ToUnixTimeSeconds()}");
                     var text = $"{version.NameIn(record.Job)} has not passed its trial: {why}";

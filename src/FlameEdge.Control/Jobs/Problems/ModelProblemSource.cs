@@ -51,7 +51,7 @@ internal static class ModelProblemSource
             { Agent: { } agent } when IsOutOfService(core, agent) => "the agent is out of service",
             { Kind: ProblemKinds.UnusableModel } => "the fault of its model has ended",
             { Kind: ProblemKinds.RefusedModel } => "it does not refuse the current version any more",
-            { Kind: ProblemKinds.NoVote } => "no version waits for a decision any more",
+            { Kind: ProblemKinds.NoVote or ProblemKinds.ForgottenClass } => "no version waits for a decision any more",
             _ => "the problem has ended",
         };
 

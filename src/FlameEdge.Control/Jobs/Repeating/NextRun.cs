@@ -48,12 +48,13 @@ internal static class NextRun
             : former.Learning is { } paused && HashOfOrigin(paused.Text, paused.Files) == OriginOf(next) ? paused.Run + 1
             : 1;
         next.Requests = former.Requests;
+        next.Series = former.Series;
         next.Dropped = former.Dropped;
         next.Results = former.Results;
         next.VersionLists = former.VersionLists;
         next.IsUsedLive = former.IsUsedLive;
         next.FollowedUntil = former.FollowedUntil;
-        if (JobText.ValueOf(next.Text, "fleet", Repeat) is not null && !JobText.OnlyScores(next.Text))
+        if (LearnsAgain(next))
         {
             ChooseStart(next);
         }
@@ -77,6 +78,16 @@ internal static class NextRun
             result.Run = new();
         }
     }
+
+    /// <summary>True if the run learns, and another will follow.</summary>
+    public static bool LearnsAgain(JobRecord record) =>
+        JobText.ValueOf(record.Text, "fleet", Repeat) is not null && !JobText.OnlyScores(record.Text);
+
+    /// <summary>Names the copies of rows at a job's first run that repeats. The name has the form of a generation, but is none.</summary>
+    public static void NameSeries(JobRecord record) =>
+        record.Series ??= LearnsAgain(record)
+            ? ContentExchange.HashOf(Encoding.UTF8.GetBytes(record.Generation))[..record.Generation.Length]
+            : null;
 
     /// <summary>A hash of what decides a job's first model: its section <c>model</c>, the file that this names, and the seed.</summary>
     public static string OriginOf(JobRecord record) => HashOfOrigin(record.Text, record.Files);

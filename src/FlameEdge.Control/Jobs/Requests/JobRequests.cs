@@ -125,6 +125,7 @@ internal sealed class JobRequests(
             NextRun.Inherit(former, record);
         }
 
+        NextRun.NameSeries(record);
         core.Deleted.PassTo(record);
         ForgetForeign(record.Job);
         jobs[record.Job] = new JobLife(record, options);

@@ -22,7 +22,7 @@ internal static class VersionRequests
         var found = (
             from result in record.Results
             from version in result.Versions
-            where name.Version is null ? version == (result.OnTrial ?? result.WithoutVote) : version.Has(name)
+            where name.Version is null ? version == (result.Forgetful ?? result.OnTrial ?? result.WithoutVote) : version.Has(name)
             select (Result: result, Version: version)
         ).ToList();
         if (found.Count == 0)
@@ -46,7 +46,8 @@ internal static class VersionRequests
             version.HasNoVote
             && result.Versions.IndexOf(version) < result.Versions.FindIndex(static one => one.State == VersionState.Accepted)
         )
-        || version == result.WithoutVote;
+        || version == result.WithoutVote
+        || version == result.Forgetful;
 
     private static string? Accept(JobRecord record, List<(ResultRecord Result, StoredVersion Version)> found)
     {

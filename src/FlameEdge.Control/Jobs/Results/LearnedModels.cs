@@ -80,14 +80,17 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
     }
 
     // The newest comes first, so that a monitor does not begin with an older one.
-    private static bool Order(JobRecord record, ResultRecord result, Effects effects)
+    private bool Order(JobRecord record, ResultRecord result, Effects effects)
     {
         var due = result.Versions.Find(version =>
             version is { IsMade: false, Source.Document: not null } && (!version.IsPutOff || record.IsUsedLive)
         );
         if (due?.Source is { Document: { } document } source)
         {
-            effects.Models.Add(new(record.Job, document, source.Checkpoint, record.IsUsedLive));
+            var earlier = due is { IsChecked: false, IsUsable: true } ? result.AcceptedBefore(due) : null;
+            due.AwaitsCheck = CanMake && earlier?.Source is not null;
+            var compared = earlier?.Source is { } before ? new EarlierVersion(before.Checkpoint, earlier.IsChecked) : null;
+            effects.Models.Add(new(record.Job, document, source.Checkpoint, record.IsUsedLive, compared));
         }
 
         return due is not null;
@@ -99,4 +102,10 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
 /// <param name="Document">SHA-256 of the job's document.</param>
 /// <param name="Checkpoint">SHA-256 of the snapshot that holds what it learned.</param>
 /// <param name="IsForMonitor">False if the file would only give the version its name.</param>
-internal sealed record ModelOrder(string Job, string Document, string Checkpoint, bool IsForMonitor);
+/// <param name="Earlier">The version whose classes the model must have learned too; null for none.</param>
+internal sealed record ModelOrder(string Job, string Document, string Checkpoint, bool IsForMonitor, EarlierVersion? Earlier = null);
+
+/// <summary>The version that a new one would replace.</summary>
+/// <param name="Checkpoint">SHA-256 of its snapshot.</param>
+/// <param name="IsChecked">See <see cref="StoredVersion.IsChecked"/>.</param>
+internal sealed record EarlierVersion(string Checkpoint, bool IsChecked);

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Results;
@@ -11,8 +12,24 @@ internal static class ModelChecks
 {
     private const int LongestReason = 300;
 
-    /// <summary>The jobs whose last finished trial had no vote, unless an operator has decided since.</summary>
-    public static IEnumerable<ModelProblem> OfJobs(IEnumerable<JobLife> jobs) =>
+    /// <summary>The jobs whose newest version waits for an operator's decision.</summary>
+    public static IEnumerable<ModelProblem> OfJobs(IEnumerable<JobLife> jobs) => WithoutVote(jobs).Concat(Forgetful(jobs));
+
+    private static IEnumerable<ModelProblem> Forgetful(IEnumerable<JobLife> jobs) =>
+        from life in jobs
+        let job = life.Record.Job
+        let version = life.Record.Results.Select(static result => result.Forgetful).FirstOrDefault(static one => one is not null)
+        where version is not null
+        select new ModelProblem(
+            ProblemKinds.ForgottenClass,
+            job,
+            null,
+            null,
+            $"{version.NameIn(job)} has learned no row of {FaultText.Listed(version.Forgotten ?? [], most: 3)}, so the earlier version stays in use. "
+                + $"Add such rows and run the job again. To give the class up, run 'flame-edge job accept {version.NameIn(job)}'"
+        );
+
+    private static IEnumerable<ModelProblem> WithoutVote(IEnumerable<JobLife> jobs) =>
         from life in jobs
         let job = life.Record.Job
         let version = life.Record.Results.Select(static result => result.WithoutVote).FirstOrDefault(static one => one is not null)

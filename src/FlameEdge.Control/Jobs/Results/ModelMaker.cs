@@ -26,6 +26,10 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
                 ?? throw new ModelMismatchException("its job file cannot be read");
             var given = JobText.ValueOf(document.Text, "model", "path") is { } path ? document.Files.GetValueOrDefault(path) : null;
             made = made with { Bytes = Math.Max(await SizeOfAsync(order.Checkpoint), await SizeOfAsync(given)) };
+            made = made with
+            {
+                Lost = order.Earlier is { } earlier ? await CompareAsync(earlier, order.Checkpoint, cancellationToken) : null,
+            };
             if (made.Bytes > LargestWithoutMonitor && !order.IsForMonitor)
             {
                 return made with { IsPutOff = true };
@@ -51,6 +55,22 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
             await blobs.ReadAsync(hash, cancellationToken) ?? throw new ModelMismatchException($"content {hash[..12]} is no longer here");
     }
 
+    // The snapshots are not copied into memory, because their models may be large.
+    private async Task<LostClasses?> CompareAsync(EarlierVersion earlier, string checkpoint, CancellationToken cancellationToken)
+    {
+        using var before = await blobs.OpenAsync(earlier.Checkpoint, cancellationToken);
+        using var now = await blobs.OpenAsync(checkpoint, cancellationToken);
+        try
+        {
+            return before is null || now is null ? null : LostClasses.Of(before.Bytes, earlier.IsChecked, now.Bytes);
+        }
+        catch (PayloadException)
+        {
+            // A damaged earlier version must not cost the new one its predictor.
+            return null;
+        }
+    }
+
     // The aggregator's messages can be lost.
     private static ModelScore? ScoreOf(ReadOnlyMemory<byte> snapshot) =>
         RunSnapshot.RoundsOf(snapshot) is [.., var last]
@@ -62,4 +82,8 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 /// <param name="Predictor">SHA-256 of the file; null if none can be built.</param>
 /// <param name="Bytes">The size of that file, or else of the checkpoint.</param>
 /// <param name="Fault">Why there is no file.</param>
-internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? Score = null, string? Fault = null, bool IsPutOff = false);
+internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? Score = null, string? Fault = null, bool IsPutOff = false)
+{
+    /// <summary>What it has not learned of the classes of <see cref="ModelOrder.Earlier"/>; null if they were not compared.</summary>
+    public LostClasses? Lost { get; init; }
+}

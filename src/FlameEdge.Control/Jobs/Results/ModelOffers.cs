@@ -57,11 +57,17 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
         var models = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var currents = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var refusals = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var givenUp = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         List<(int Age, string Model)> left = [];
         foreach (var name in NamesOf(agent))
         {
             var results = ResultsFor(agent, name.Job);
             left.AddRange(LeftOf(name.Job, results));
+            if (results is [{ GivenUp: { } classes }])
+            {
+                givenUp[name.Job] = classes;
+            }
+
             if ((ModelOf(name, agent.Name, results) ?? DuringFirstTrial(agent, name, results)) is { } model)
             {
                 models[name.ToString()] = model;
@@ -91,6 +97,7 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
             Models = models.Count > 0 ? models : null,
             CurrentModels = currents.Count > 0 ? currents : null,
             RefusedModels = refusals.Count > 0 ? refusals : null,
+            GivenUp = givenUp.Count > 0 ? givenUp : null,
             Withdrawn = withdrawn.Skip(MinWithdrawn).Any(IsHeld) ? [.. withdrawn.OrderByDescending(IsHeld)] : withdrawn,
         };
     }

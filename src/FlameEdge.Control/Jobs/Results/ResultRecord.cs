@@ -35,12 +35,19 @@ internal sealed class ResultRecord
     /// <summary>Why the model of the last run is not in use; null if it is.</summary>
     public string? Refusal { get; set; }
 
+    /// <summary>The last classes that people have removed, or whose loss an operator has accepted; null for none.</summary>
+    public List<string>? GivenUp { get; set; }
+
     /// <summary>True if a version was added since the bound was applied.</summary>
     [JsonIgnore]
     public bool HasGrown { get; set; }
 
     [JsonIgnore]
     public StoredVersion? Current => Find(VersionState.Accepted);
+
+    /// <summary>The version that tools get as the current one.</summary>
+    [JsonIgnore]
+    public StoredVersion? Shown => Versions.Find(static version => version is { State: VersionState.Accepted, AwaitsCheck: false });
 
     [JsonIgnore]
     public StoredVersion? OnTrial => Find(VersionState.Trial);
@@ -57,6 +64,19 @@ internal sealed class ResultRecord
     [JsonIgnore]
     public StoredVersion? WithoutVote =>
         Versions.Find(static version => version.State != VersionState.Unfinished) is { HasNoVote: true } newest ? newest : null;
+
+    /// <summary>The newest version, if it is refused because it has not learned a class of the current one.</summary>
+    [JsonIgnore]
+    public StoredVersion? Forgetful =>
+        Versions.Find(static version => version.State != VersionState.Unfinished) is { Forgotten: not null } newest ? newest : null;
+
+    /// <summary>The newest accepted version that is older than this one.</summary>
+    public StoredVersion? AcceptedBefore(StoredVersion version) =>
+        Versions.Skip(Versions.IndexOf(version) + 1).FirstOrDefault(static other => other.State == VersionState.Accepted);
+
+    /// <summary>Adds classes to <see cref="GivenUp"/>.</summary>
+    public void GiveUp(IReadOnlyList<string> classes) =>
+        GivenUp = classes is [] ? GivenUp : [.. classes.Union(GivenUp ?? [], StringComparer.Ordinal).Take(LostClasses.MaxNames)];
 
     /// <summary>True if it has an accepted version, or else a result that serves the same gateways has one.</summary>
     public bool HasEarlier(JobRecord record) =>

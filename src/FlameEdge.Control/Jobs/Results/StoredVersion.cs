@@ -45,6 +45,17 @@ internal sealed class StoredVersion
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRestored { get; set; }
 
+    /// <summary>True once its classes were compared with those of the version before it. Controllers up to 0.5.0 did not do that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsChecked { get; set; }
+
+    /// <summary>True until that comparison is done. Tools must not take it for the current version.</summary>
+    [JsonIgnore]
+    public bool AwaitsCheck { get; set; }
+
+    /// <summary>The classes for whose lack it is refused; null for none.</summary>
+    public IReadOnlyList<string>? Forgotten { get; set; }
+
     /// <summary>True if it is accepted or on trial.</summary>
     [JsonIgnore]
     public bool IsUsable => State is VersionState.Accepted or VersionState.Trial;
@@ -64,6 +75,7 @@ internal sealed class StoredVersion
         State = state;
         Trial = null;
         HasNoVote = false;
+        Forgotten = null;
     }
 }
 

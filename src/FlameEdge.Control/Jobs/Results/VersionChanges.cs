@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Texts;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Results;
@@ -69,10 +70,11 @@ internal static class VersionChanges
         result.Run.IsPassedOver |= version.Source is { } source && source.Checkpoint == result.Run.Versioned;
     }
 
-    /// <summary>Accepts a version that is on trial, or whose trial has ended without a vote.</summary>
+    /// <summary>Accepts a version that is on trial, whose trial has ended without a vote, or that has not learned a class.</summary>
     public static void Accept(JobRecord record, ResultRecord result, StoredVersion version)
     {
         Restore(record, version);
+        result.GiveUp(version.Forgotten ?? []);
         version.Become(VersionState.Accepted);
         result.Versions.ForEach(static one => one.HasNoVote = false);
         result.Refusal = null;
@@ -91,6 +93,7 @@ internal static class VersionChanges
         version.Score = made.Score ?? version.Score;
         version.Bytes = made.Bytes;
         result.HasGrown = true;
+        Check(record, result, version, made.Lost);
         if (same is not null && !Replaces(result, version, same))
         {
             return;
@@ -148,6 +151,27 @@ internal static class VersionChanges
         }
 
         return hasChanged ? withdrawn : null;
+    }
+
+    // A model that lacks a fault scores well on rows that lack it too, so neither its score nor a trial shows the loss.
+    private static void Check(JobRecord record, ResultRecord result, StoredVersion version, LostClasses? lost)
+    {
+        version.IsChecked = true;
+        version.AwaitsCheck = false;
+        if (lost is null || !version.IsUsable)
+        {
+            return;
+        }
+
+        result.GiveUp(lost.Removed);
+        if (lost.Forgotten is [_, ..] forgotten)
+        {
+            version.Become(VersionState.Refused);
+            version.Forgotten = forgotten;
+            result.Refusal =
+                $"it has learned no row of {FaultText.Listed(forgotten, most: 3)}, which the current version knows; "
+                + $"'flame-edge job accept {version.NameIn(record.Job)}' accepts it anyway";
+        }
     }
 
     private static void Restore(JobRecord record, StoredVersion version) =>

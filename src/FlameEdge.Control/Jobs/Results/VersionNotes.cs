@@ -111,7 +111,7 @@ internal static class VersionNotes
     {
         var listed = new ListedResult(result.Name, VersionsOf(record, result)) { Group = result.Group };
         var chosen = result.Find(VersionState.Unfinished)
-            ?? result.Current
+            ?? result.Shown
             ?? result.Versions.Find(static one => one.State != VersionState.Withdrawn);
         return result.Unfinished(record) is { } checkpoint ? listed with { Document = record.Document, Checkpoint = checkpoint.Hash }
             : chosen is null ? listed
@@ -122,7 +122,7 @@ internal static class VersionNotes
         result.Versions.ConvertAll(version => new JobVersion
         {
             Name = version.NameIn(record.Job),
-            State = version == result.Current ? VersionState.Current : version.State,
+            State = version == result.Shown ? VersionState.Current : version.State,
             Group = result.Group,
             Time = version.Time,
             Accuracy = version.Score?.Accuracy,

@@ -69,6 +69,7 @@ internal sealed class JobSlices
             Workers = [],
             Files = record.Files,
             Start = record.Start?.Checkpoint,
+            Series = NextRun.LearnsAgain(record) ? record.Series : null,
         };
         return [.. FleetJson.Write(document, FleetJson.Default.JobDocument)[..^1], .. ",\"slice\":"u8];
     }

@@ -397,6 +397,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                     Lacks = LacksData,
                     Floor = floor,
                     IsSite = ProgramOf(plan) == Programs.Site,
+                    Copies = (started.Series, plan.Find(Id)?.Dataset) is ({ } series, { } dataset)
+                        ? new(_core.Setup.State, new(_job.Key.Job, series), dataset)
+                        : null,
                 }
                 : null,
             Floor = floor,

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Hosting.Agents.Keeping;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
@@ -26,6 +27,9 @@ internal sealed class DeviceDatasets(
     /// <summary>True for a Canoe site, which also learns its small classes.</summary>
     public bool IsSite { get; init; }
 
+    /// <summary>The rows that the worker keeps from run to run; null unless it is a trainer of a repeating job.</summary>
+    public StoredCopies? Copies { get; init; }
+
     /// <inheritdoc/>
     public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) =>
         Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
@@ -46,7 +50,7 @@ internal sealed class DeviceDatasets(
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         faults.GuardAsync(async () =>
         {
-            var own = access.Resolve(dataset);
+            var own = await OwnAsync(dataset, cancellationToken);
             var survey = ofCode.Or(datasets, own).SurveyAsync(own with { Floor = Floor }, cancellationToken);
             if (own.IsLive && !survey.IsCompleted)
             {
@@ -61,14 +65,20 @@ internal sealed class DeviceDatasets(
                 }
             }
 
-            return await survey is { } report ? Shared(report) : null;
+            var report = await survey;
+            if (Copies is not null && report?.Copies is { } renewed)
+            {
+                await Copies.KeepAsync(own, renewed, cancellationToken);
+            }
+
+            return report is null ? null : Shared(report with { Copies = null });
         });
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
         faults.GuardAsync(async () =>
         {
-            var own = access.Resolve(dataset);
+            var own = await OwnAsync(dataset, cancellationToken);
             var floored = own with { Floor = Floor, KeepsSmallClasses = IsSite };
             return Shared(await ofCode.Or(datasets, own).LoadAsync(floored, description, cancellationToken));
         });
@@ -85,6 +95,12 @@ internal sealed class DeviceDatasets(
                 cancellationToken
             )
         );
+
+    private Task<DatasetSpec> OwnAsync(DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        var own = access.Resolve(dataset);
+        return Copies?.AddToAsync(dataset.Id, own, cancellationToken) ?? Task.FromResult(own);
+    }
 
     private DataReport Shared(DataReport report) =>
         report with

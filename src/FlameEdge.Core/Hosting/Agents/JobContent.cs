@@ -88,6 +88,7 @@ internal sealed class JobContent : IAsyncDisposable
             || document.Generation != job.Generation
             || !document.Files.Values.All(TaskChecks.IsHash)
             || (document.Start is { } start && !TaskChecks.IsHash(start))
+            || (document.Series is { } series && RunName.Read($"{document.Job}.{series}") is null)
         )
         {
             throw new TopologyException($"content {hash[..12]} is not a document of job '{job.Job}', generation {job.Generation}");

@@ -165,6 +165,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         {
             models.Withdrawn = task.Withdrawn;
             models.Refusals = task.RefusedModels;
+            models.GivenUp = task.GivenUp;
             models.CurrentOfTrials = task.CurrentModels;
             models.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
         }

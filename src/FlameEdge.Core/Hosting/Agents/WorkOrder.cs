@@ -15,6 +15,9 @@ internal sealed record WorkOrder
     /// <summary>SHA-256 of the model that the job starts from; null for one from its seed.</summary>
     public string? Start { get; init; }
 
+    /// <inheritdoc cref="Control.Jobs.JobDocument.Series"/>
+    public string? Series { get; init; }
+
     /// <summary>True for a stored run that learns fewer tensors of an ONNX file.</summary>
     public bool HasFormerTensors { get; init; }
 

@@ -76,6 +76,7 @@ internal sealed partial class KeptJobs(AgentCore core)
     public async Task FollowAsync(AgentTask task, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
+        await StoredCopies.DeleteAsync(core.Setup.State, task.Remove ?? [], cancellationToken);
         _listed = [.. task.Jobs.Select(static job => new JobKey(new(job.Job), job.Generation))];
         var present = Folders.List().Concat(_open.Keys.Select(static job => job.Key)).ToHashSet();
         var jobs = _known.FindAll(job => present.Contains(job.Key()));
