@@ -33,6 +33,10 @@ internal static class FlooredReport
             Classes = [.. report.Classes.Where(found => named.Contains(found.Name))],
             Columns = [.. columns.Select(one => WithNamedValues(floor, one.Column, one.Counts))],
             Concerns = report.Concerns is { } concerns ? WithNamedFolders(floor, concerns) : null,
+            Units = report.Units?.Where(one => floor.Names(report.UnitLines?.GetValueOrDefault(one.Key) ?? 0)).ToDictionary()
+                is { Count: > 0 } units
+                ? units
+                : null,
             Withheld = chosen.Withheld,
             AllNames = new(report.Classes, report.Columns),
             FloorNotes = [.. NotesOf(dataset, chosen, [.. columns.Where(one => one.Counts.Any(count => floor.Withholds(count)))])],

@@ -69,6 +69,16 @@ public sealed class OnnxEngine : IEngine, IModelInputs
     DescribedFile? IModelInputs.DescriptionOf(ModelSpec model) => ModelMetadata.DescriptionOf(model);
 
     /// <inheritdoc/>
+    /// <remarks>Other operators may turn NaN into a number without a meaning, as Relu and ArgMax do.</remarks>
+    bool IModelInputs.KnowsGaps(ModelSpec model) =>
+        model is { Kind: "onnx", Path: { } path }
+        && ModelFile
+            .Read(model.Folder, path)
+            .Graph.Node.Any(static node =>
+                node.OpType is "Imputer" or "IsNaN" || node.OpType.StartsWith("TreeEnsemble", StringComparison.Ordinal)
+            );
+
+    /// <inheritdoc/>
     OutputNames? IModelInputs.OutputsOf(ModelSpec model)
     {
         try

@@ -145,23 +145,23 @@ public class ModelPredictTests : Tool
     }
 
     [Fact]
-    public async Task A_missing_column_is_named_and_too_many_are_refused()
+    public async Task A_missing_column_is_refused_and_an_empty_one_is_named()
     {
-        var half = Write("half.csv", "temperature,presure\n70,1000\n");
-        var none = Write("none.csv", "temp,presure\n70,1000\n");
+        var half = Write("half.csv", "temperature,pressure\n70,\n");
+        var none = Write("none.csv", "temperature,presure\n70,1000\n");
         var empty = Write("empty.csv", "temperature,pressure\n");
 
         var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), half);
 
         Assert.True(exit == ExitCode.Ok, error);
-        Assert.EndsWith("70,1000,worn,0.9820\n", output, StringComparison.Ordinal);
-        Assert.Contains("half.csv: there is no column 'pressure'", error, StringComparison.Ordinal);
+        Assert.EndsWith("70,,worn,0.9820\n", output, StringComparison.Ordinal);
+        Assert.Contains("half.csv: column 'pressure' has no values", error, StringComparison.Ordinal);
         Assert.Contains("no rows", (await RunAsync("model", "predict", PredictorOf(s_press), empty)).Error, StringComparison.Ordinal);
         (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), none)).IsRefusal(
             ExitCode.BadData,
             "none.csv",
-            "2 of the model's 2 columns",
-            "'temperature'"
+            "has no 'pressure'",
+            "does not use 'presure'"
         );
     }
 

@@ -14,4 +14,7 @@ internal interface IModelInputs
 
     /// <summary>The classes that another tool's file lists; null if it lists none, or cannot be read.</summary>
     OutputNames? OutputsOf(ModelSpec model) => null;
+
+    /// <summary>True if the file has its own rule for missing values, as trees and imputers do.</summary>
+    bool KnowsGaps(ModelSpec model) => false;
 }

@@ -61,6 +61,9 @@ public sealed record DatasetSpec
     /// <summary>True if the job's last layer is solved from sums, so that it reads each row once.</summary>
     internal bool IsSolved { get; init; }
 
+    /// <summary>True if a missing value without a mean stays NaN. A file that is only scored may have its own rule for it.</summary>
+    internal bool KeepsGaps { get; init; }
+
     /// <summary>
     /// The share of each class's rows that is held out to score models on the agent; 0 for none. They are the last rows in each file.
     /// </summary>
@@ -137,6 +140,7 @@ public sealed record DatasetSpec
             ModelSample = asked.ModelSample,
             TakesPlanes = asked.TakesPlanes,
             IsSolved = asked.IsSolved,
+            KeepsGaps = asked.KeepsGaps,
         };
 
     private DatasetSpec WithEnums(bool hasFixedInputs) =>

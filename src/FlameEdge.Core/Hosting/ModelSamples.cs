@@ -7,6 +7,9 @@ namespace FlameEdge.Hosting;
 /// <summary>Passes the size of the model's input to the datasets, so that pictures are resized to it.</summary>
 internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample, ModelSpec? model) : IDescribedDatasets
 {
+    /// <inheritdoc cref="DatasetSpec.KeepsGaps"/>
+    public Lazy<bool> KeepsGaps { get; init; } = new(false);
+
     /// <summary>The sizes of one sample of a job's model, found on demand.</summary>
     public static Lazy<IReadOnlyList<int>?> Of(JobSpec job, IEnumerable<IEngine> engines) =>
         new(() => job.Model is { } model ? model.Input ?? engines.OfType<IModelInputs>().FirstOrDefault()?.SampleOf(model) : null);
@@ -24,6 +27,12 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
     public static IDescribedDatasets? Of(JobSetup setup) =>
         setup is { Datasets: { } datasets, Plan.Job.Model: not { ReadsOwnRows: true } }
             ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model)
+            {
+                KeepsGaps = new(() =>
+                    setup.Plan.Job.Model is { IsOnlyScored: true } file
+                    && setup.Engines.OfType<IModelInputs>().Any(engine => engine.KnowsGaps(file))
+                ),
+            }
             : null;
 
     /// <inheritdoc/>
@@ -32,7 +41,7 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        datasets.LoadAsync(For(dataset, model, sample), description, cancellationToken);
+        datasets.LoadAsync(For(dataset, model, sample) with { KeepsGaps = KeepsGaps.Value }, description, cancellationToken);
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>

@@ -14,7 +14,9 @@ internal sealed record CopyRenewal(RowCopies Copies, IReadOnlyList<ClassCopies> 
     /// <summary>Copies the classes that the files have, and keeps the copies of those that they lack.</summary>
     public static CopyRenewal Of(RowCopies stored, PresentRows present, RowFloor floor)
     {
-        stored = stored.Meaning == present.Meaning ? stored : RowCopies.None;
+        var units = present.Report.Units;
+        var hasOtherUnit = units?.Any(one => ColumnUnits.Differ(stored.Units?.GetValueOrDefault(one.Key), one.Value)) == true;
+        stored = stored.Meaning == present.Meaning && !hasOtherUnit ? stored : RowCopies.None;
         var excluded = Array.FindAll(stored.Classes, present.Excludes);
         var former = stored.Classes.Except(excluded).ToList();
         var names = present.Classes.Union(former.Select(static ofClass => ofClass.Name), StringComparer.OrdinalIgnoreCase).ToList();
@@ -48,7 +50,10 @@ internal sealed record CopyRenewal(RowCopies Copies, IReadOnlyList<ClassCopies> 
 
         var named = removed.Where(ofClass => floor.Names(ofClass.Rows.Length)).Select(static ofClass => ofClass.Name);
         var stillRemoved = stored.Removed.Where(name => !floor.Names(present.CountOf(name))).Union(named, StringComparer.Ordinal);
-        return new(new(present.Meaning, present.Count, [.. copies.Values], [.. stillRemoved.TakeLast(RowCopies.OfClass)]), added);
+        return new(
+            new(present.Meaning, present.Count, [.. copies.Values], [.. stillRemoved.TakeLast(RowCopies.OfClass)]) { Units = units },
+            added
+        );
 
         // A few rows do not teach a class as well as the many of an earlier run.
         bool IsLacking(ClassCopies ofClass) =>

@@ -20,6 +20,9 @@ internal sealed record CsvForm(
     IReadOnlyList<DataText> Notes
 )
 {
+    // A longer text below a column's name describes the column.
+    private const int LongestUnit = 12;
+
     /// <inheritdoc cref="Topology.CsvSpec.Encoding"/>
     public string? Encoding { get; init; }
 
@@ -28,6 +31,16 @@ internal sealed record CsvForm(
 
     /// <summary>True if a record may lack its last cells, because later rows have added columns.</summary>
     public bool MayLackCells { get; init; }
+
+    /// <summary>A column's unit in the one line between the header and the rows; empty for none.</summary>
+    public string UnitAbove(int column) =>
+        Heads is [_, var units]
+        && units.ElementAtOrDefault(column)?.Trim('[', ']', '(', ')', ' ') is { Length: <= LongestUnit } unit
+        && unit.Any(static one => char.IsLetter(one) || one is '%' or '°' or '℃' or '℉')
+        && !unit.Any(char.IsControl)
+        && !new MissingMarks([]).IsNumberMissing(unit)
+            ? unit
+            : string.Empty;
 
     /// <summary>True for a record below the header that is not blank.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());

@@ -197,7 +197,7 @@ internal sealed class CsvRows : RowTable
     {
         var notes = _tables.SelectMany(static table => table.Notes).Concat(_times.SelectMany(static line => line.Notes));
         DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings.Distinct(), .. _numbers?.Warnings ?? []];
-        return Described(rows) with
+        return FileUnits.AddTo(Described(rows), _tables) with
         {
             MixedBy = _times.Select(static line => line.MixedBy).FirstOrDefault(static column => column is not null),
             Warnings = [.. warnings.Select(warning => warning.Whole)],

@@ -307,7 +307,13 @@ internal sealed class CsvTable
 
             if (_asked.Contains(name) || (columns.FindNumbers && !isText && !ignored.Contains(name)))
             {
-                _numbers.Add(name, new NumberColumn(name, index, form.Marks[index] ?? '.', form.Units[index], _missing));
+                _numbers.Add(
+                    name,
+                    new NumberColumn(name, index, form.Marks[index] ?? '.', form.Units[index], _missing)
+                    {
+                        UnitAbove = form.UnitAbove(index),
+                    }
+                );
             }
         }
     }

@@ -36,6 +36,11 @@ internal sealed class MeasuredFile : IMeasuredRows
     {
         (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
         _features = description.Features.ToLookup(static feature => feature.Column, StringComparer.Ordinal);
+        foreach (var feature in description.Features.Where(static feature => !feature.IsCalendar && !MeasuredColumns.IsText(feature)))
+        {
+            RequireReadable(table.Has(feature.Input) ? feature.Input : feature.Column, feature.Column);
+        }
+
         _others = new(description, table);
         var times = TimesOf(table, description, _others, _timeNotes);
         _older = description
@@ -82,7 +87,7 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// <summary>The decimal mark of the file's numbers.</summary>
     public char DecimalMark { get; }
 
-    /// <summary>Warnings about the file, one line each, such as absent columns and cells that count as missing.</summary>
+    /// <summary>Warnings about the file, one line each, such as empty columns and cells that count as missing.</summary>
     public IReadOnlyList<string> Warnings =>
         Count == 0
             ? [$"{Name}: there are no rows below the column names."]
@@ -96,9 +101,7 @@ internal sealed class MeasuredFile : IMeasuredRows
                 .. _columns
                     .Numbers.Where(column => Numbers(column) is null && !_calendar.ContainsKey(column))
                     .Concat(_columns.Texts.Where(column => Texts(column) is null))
-                    .Select(column =>
-                        $"{Name}: there is no column '{PlainText.Short(column)}' with values; it counts as missing in each row."
-                    ),
+                    .Select(column => $"{Name}: column '{PlainText.Short(column)}' has no values; it counts as missing in each row."),
                 .. _columns
                     .Numbers.Select(Numbers)
                     .OfType<NumberColumn>()
@@ -118,7 +121,7 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// <param name="description">The data that the model was learned from.</param>
     /// <param name="given">The file's decimal mark and encoding; null for neither.</param>
     /// <exception cref="DatasetException">
-    /// The file is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
+    /// The file is missing or broken, lacks a column of the model, has another unit, or has numbers that can be read in two ways.
     /// </exception>
     public static MeasuredFile Read(string path, DataDescription description, CsvSpec? given = null)
     {
@@ -135,10 +138,7 @@ internal sealed class MeasuredFile : IMeasuredRows
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
         var columns = MeasuredColumns.Of(description);
-        var asked = description
-            .Features.Where(static feature => !feature.IsCalendar && !feature.IsHistory)
-            .Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
-        RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
+        RequireAll(description, form.Names, present, path);
         List<string> numbers =
         [
             .. description
@@ -225,11 +225,14 @@ internal sealed class MeasuredFile : IMeasuredRows
     // A file may also hold finished windows, with a column for each feature.
     private static ModelWindow? WindowFor(DataDescription description, ColumnNames present)
     {
+        var finished = description.Features.Count(feature => present.Has(feature.Input));
+        var cut = ModelWindow.Of(description);
         var isRaw =
             description.Window is { IsRaw: true }
             || description.Window?.Columns?.All(present.Has) == true
-            || description.Features.Count(feature => present.Has(feature.Input)) * 2 < description.Features.Count;
-        var window = isRaw ? ModelWindow.Of(description) : null;
+            || finished == 0
+            || (finished < description.Features.Count && cut?.Columns.All(present.Has) == true);
+        var window = isRaw ? cut : null;
         return description.Window is { IsOfFiles: true } or { IsRaw: true } || window?.Columns.Any(present.Has) == true ? window : null;
     }
 
@@ -281,15 +284,37 @@ internal sealed class MeasuredFile : IMeasuredRows
         }
     }
 
-    private static void RequireMostOf(string[] asked, IReadOnlyList<string> names, ColumnNames present, string path)
+    private static void RequireAll(DataDescription description, IReadOnlyList<string> names, ColumnNames present, string path)
     {
-        string[] absent = [.. asked.Where(column => !present.Has(column))];
-        if (absent.Length * 2 > asked.Length)
+        var asked = description
+            .Features.Where(static feature => !feature.IsCalendar && !feature.IsHistory)
+            .Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column)
+            .Distinct(StringComparer.Ordinal)
+            .ToLookup(present.Has);
+        if (asked[false].Any())
+        {
+            string[] used = [.. asked[true], .. description.Time ?? [], .. description.Series ?? [], description.Label ?? string.Empty];
+            var unused = names.Except(used.Select(present.Like).Append(string.Empty), StringComparer.Ordinal);
+            var lack = FaultText.AbsentColumns([.. asked[false]], [.. unused]);
+            throw SourceFile.Fault(path, $"it {lack}. Correct the names, or add an empty column where the values are not known");
+        }
+    }
+
+    // A column that is mostly text would count as missing in all rows.
+    private void RequireReadable(string name, string learned)
+    {
+        if (_table.Numbers(_table.NameLike(name)) is not { } column)
+        {
+            return;
+        }
+
+        FileUnits.Require(_table, column, ColumnUnits.Of(_description, learned));
+        if (column is { IsNumeric: false, Odd.Count: > 0 })
         {
             throw SourceFile.Fault(
-                path,
-                $"it lacks {absent.Length} of the model's {asked.Length} columns; "
-                    + $"there is no '{PlainText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
+                $"{_table.Path}:{column.Odd.Line}",
+                $"column '{column.Name:shown}' holds \"{column.Odd.First}\", and {column.Odd.Count} of its {_table.Count} cells are no numbers; "
+                    + $"correct them, or leave them empty where the value is not known"
             );
         }
     }

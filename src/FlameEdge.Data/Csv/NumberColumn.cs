@@ -10,6 +10,10 @@ namespace FlameEdge.Data.Csv;
 /// <param name="missing">Texts that mark a missing value.</param>
 internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
 {
+    // A column of texts may have any number of them.
+    private const int MaxOtherUnits = 8;
+
+    private readonly List<(string Unit, int Line)> _otherUnits = [];
     private readonly YesNoCells[] _spellings = YesNoCells.Spellings();
     private readonly bool _isPlain = unit.Length == 0 && !missing.HasValues;
     private NumberValues _values = new();
@@ -65,6 +69,12 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
 
     /// <summary>The unit after most numbers; empty for none.</summary>
     public string Unit => unit;
+
+    /// <summary>The unit in the line below the column's name; empty for none.</summary>
+    public string UnitAbove { get; init; } = string.Empty;
+
+    /// <summary>The first units that only a few numbers have, each with its first line. These cells are <see cref="Odd"/>.</summary>
+    public IReadOnlyList<(string Unit, int Line)> OtherUnits => _otherUnits;
 
     /// <summary>True if nearly all cells that hold something are numbers.</summary>
     public bool IsNumeric => IsYesNo || (Numbers > 0 && Odd.Count * 10L <= Numbers + Odd.Count);
@@ -161,6 +171,11 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
         }
         else
         {
+            if (_otherUnits.Count < MaxOtherUnits && NumberText.TryRead(cell, mark, out _, out var other))
+            {
+                NoteUnit(other.ToString(), records.Line);
+            }
+
             if (NumberText.TryRead(cell, mark == '.' ? ',' : '.', out _, out _))
             {
                 _marks.Add(cell);
@@ -173,6 +188,14 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             }
 
             _values.Add(double.NaN);
+        }
+    }
+
+    private void NoteUnit(string other, int line)
+    {
+        if (!_otherUnits.Exists(known => known.Unit == other))
+        {
+            _otherUnits.Add((other, line));
         }
     }
 

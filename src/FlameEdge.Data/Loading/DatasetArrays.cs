@@ -98,15 +98,12 @@ internal static class DatasetArrays
 
             var destination = features.AsSpan(start * count, values.Length);
             TensorPrimitives.ConvertTruncating<double, float>(values, destination);
-            if (!TensorPrimitives.IsFiniteAll<float>(destination))
+            for (var at = TensorPrimitives.IsFiniteAll<float>(destination) ? destination.Length : 0; at < destination.Length; at++)
             {
-                var odd = 0;
-                while (float.IsFinite(destination[odd]))
+                if (float.IsInfinity(destination[at]) || (float.IsNaN(destination[at]) && !dataset.KeepsGaps))
                 {
-                    odd++;
+                    throw NotFinite(table, some[at / count], at % count, isMissing: float.IsNaN(destination[at]));
                 }
-
-                throw NotFinite(table, some[odd / count], odd % count, isMissing: float.IsNaN(destination[odd]));
             }
         }
 

@@ -88,7 +88,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
             : [];
 
     private string? LackOfForm() =>
-        HasSameForm() ? null
+        HasSameForm() ? ColumnUnits.Lack(Known, present)
         : Known.Window is { } window
             ? $"rows other than windows of {window.Samples} {(window.IsRaw ? "raw " : "")}samples"
                 + (window.RateHz is { } rate ? $" at {rate} Hz" : "")

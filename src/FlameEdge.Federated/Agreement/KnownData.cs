@@ -33,6 +33,11 @@ internal static class KnownData
             return "rows of this form";
         }
 
+        if (ColumnUnits.Lack(known, present) is { } unit)
+        {
+            return unit;
+        }
+
         var areCommon = (known.Standardize, present.Standardize) is ("pooled" or "given", "pooled" or "given");
         if (known.Standardize != present.Standardize && !areCommon && !known.KeepsScaleFor(present.Standardize))
         {

@@ -52,9 +52,12 @@ internal sealed class NamedRow
                 values[at] = ReferenceEquals(values[at], RowKeys.Absent) ? null : values[at];
             }
 
-            if (AbsentIn(values[..inputs]) is >= 0 and var absent)
+            if (AbsentIn(values[..inputs]) >= 0)
             {
-                throw new ArgumentException($"The row has no '{_columns[absent]}'. Give null where the value is not known", nameof(row));
+                throw new ArgumentException(
+                    $"The row {LackOf(row, values[..inputs].ToArray())}. Give null where the value is not known",
+                    nameof(row)
+                );
             }
 
             _numbers.Read(values[..numbers.Length], numbers);
@@ -75,6 +78,12 @@ internal sealed class NamedRow
     }
 
     private static int AbsentIn(ReadOnlySpan<object?> values) => values.IndexOf(RowKeys.Absent, ReferenceEqualityComparer.Instance);
+
+    private string LackOf(IReadOnlyDictionary<string, object?> row, object?[] values) =>
+        FaultText.AbsentColumns(
+            [.. _columns.Take(values.Length).Where((_, at) => ReferenceEquals(values[at], RowKeys.Absent))],
+            [.. row.Keys.ExceptBy(_columns, static key => key.Trim(), StringComparer.OrdinalIgnoreCase)]
+        );
 
     // Returns the row's time, or null if it has none. As in a file, the row's own hour and weekday count only without a time.
     private double? ReadTime(Span<object?> row, ReadOnlySpan<object?> time)

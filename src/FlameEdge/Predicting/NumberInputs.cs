@@ -24,8 +24,10 @@ internal sealed class NumberInputs(DataDescription description, IReadOnlyList<st
 
     private readonly bool[] _takesWords = [.. columns.Select(column => MayBeYesNo(description, column))];
 
+    private readonly string?[] _units = UnitsOf(description, columns);
+
     /// <summary>Converts the <see cref="RowValues.Unwrapped"/> values, one for each column. A missing value becomes NaN.</summary>
-    /// <exception cref="ArgumentException">A value is no number, is too large, or can be read in two ways.</exception>
+    /// <exception cref="ArgumentException">A value is no number, has another unit, is too large, or can be read in two ways.</exception>
     public void Read(ReadOnlySpan<object?> values, Span<float> numbers)
     {
         var marks = HasComma(values) ? MarksOf(values.ToArray()) : null;
@@ -38,6 +40,13 @@ internal sealed class NumberInputs(DataDescription description, IReadOnlyList<st
                 throw RowValues.Refusal(columns[at], values[at], $"which is too large for the model. {Remedy}");
             }
         }
+    }
+
+    // An older value has the unit of its column.
+    private static string?[] UnitsOf(DataDescription description, IReadOnlyList<string> inputs)
+    {
+        var features = description.Features.ToLookup(static feature => feature.Input, StringComparer.Ordinal);
+        return [.. inputs.Select(input => ColumnUnits.Of(description, features[input].First().Column))];
     }
 
     // Among measured values, a file counts "off" as a sensor without a value. Their mean usually shows that they are not 1 and 0.
@@ -110,9 +119,11 @@ internal sealed class NumberInputs(DataDescription description, IReadOnlyList<st
             throw RowValues.Refusal(columns[at], text, "which can be read in two ways. Give it as a number, not as a text");
         }
 
-        if (NumberText.TryRead(cell, mark ?? '.', out var number, out _))
+        if (NumberText.TryRead(cell, mark ?? '.', out var number, out var unit))
         {
-            return number;
+            return ColumnUnits.Differ(_units[at], unit)
+                ? throw RowValues.Refusal(columns[at], text, $"but the model learned it in {_units[at]}. Convert the value")
+                : number;
         }
 
         return _takesWords[at] && YesNoCells.MeaningOfOnly(cell) is { } isYes ? (isYes ? 1 : 0) : throw NoNumber(at, text);

@@ -214,6 +214,36 @@ public sealed class OtherToolTests : WearFiles
     private string Rows(string file, string[] labels) =>
         Files.Table(file, "amps,heat,flow,state", row => $"{OtherTool.Lines[row]},{labels[row]}", labels.Length);
 
+    [Theory]
+    [InlineData("xgboost-three", true)]
+    [InlineData("lightgbm-two", true)]
+    [InlineData("network", false)]
+    public async Task Empty_cells_reach_trees_as_they_reach_their_predictor_and_stop_a_network(string name, bool knowsGaps)
+    {
+        var labels = OtherTool.All[name].Labels!;
+        await RunAsync("whole", Scoring(name, labels));
+        var lines = await File.ReadAllLinesAsync(Files["rows.csv"], TestContext.Current.CancellationToken);
+        string[] gaps =
+        [
+            lines[0],
+            .. lines.Skip(1).Select(static (line, at) => at % 2 == 0 ? line[line.IndexOf(',', StringComparison.Ordinal)..] : line),
+        ];
+        Files.Write("rows.csv", string.Join('\n', gaps));
+        string[] options = ["--label", "state", "--model", OtherTool.PathOf(name), "--set", "rounds.count=0"];
+        if (!knowsGaps)
+        {
+            var refused = await Outcome.OfAsync(["run", Files["rows.csv"], .. options, "--out", Files["gaps"]]);
+            Assert.Contains("is empty; name it under 'require'", refused.Error, StringComparison.Ordinal);
+            return;
+        }
+
+        var answers = await PredictAsync("whole");
+        var labelled = gaps.Skip(1).Zip(answers, static (line, answer) => line[..(line.LastIndexOf(',') + 1)] + answer);
+        var (result, _) = await RunAsync("gaps", [Files.Write("answered.csv", string.Join('\n', labelled.Prepend(lines[0]))), .. options]);
+
+        Assert.Equal(1, result.Rounds[0].Accuracy);
+    }
+
     private string[] Scoring(string name, string[] labels) =>
         [Rows("rows.csv", labels), "--label", "state", "--model", OtherTool.PathOf(name), "--set", "rounds.count=0"];
 

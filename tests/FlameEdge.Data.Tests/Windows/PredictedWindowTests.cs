@@ -57,7 +57,7 @@ public sealed class PredictedWindowTests : SignalFiles
 
     [Theory]
     [InlineData("x,state", "the longest stretch has 2")]
-    [InlineData("y,state", "there is no 'x'")]
+    [InlineData("y,state", "has no 'x'")]
     public void A_file_without_a_window_is_refused(string header, string reason) =>
         Assert.Contains(
             reason,

@@ -143,6 +143,10 @@ public sealed record DataDescription
     [JsonInclude]
     internal IReadOnlyList<string>? Doubts { get; init; }
 
+    /// <summary>The unit of each column whose files have shown one; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyDictionary<string, string>? Units { get; init; }
+
     /// <summary>The classes of which the run has learned no row; null for none.</summary>
     [JsonInclude]
     internal IReadOnlyList<string>? Unlearned { get; init; }
@@ -219,6 +223,7 @@ public sealed record DataDescription
             Rules = other.Rules,
             SampleRules = other.SampleRules,
             Csv = other.Csv,
+            Units = other.Units ?? Units,
             Hold = other.Hold,
             Series = other.Series,
             Chosen = other.Chosen,

@@ -144,6 +144,13 @@ public sealed record DataReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int Withheld { get; init; }
 
+    /// <inheritdoc cref="DataDescription.Units"/>
+    [JsonInclude]
+    internal IReadOnlyDictionary<string, string>? Units { get; init; }
+
+    /// <summary>For each of <see cref="Units"/>, the number of lines that show it.</summary>
+    internal IReadOnlyDictionary<string, int>? UnitLines { get; init; }
+
     /// <summary>The classes of earlier runs that people have removed or corrected; null for none.</summary>
     [JsonInclude]
     internal IReadOnlyList<string>? Removed { get; init; }

@@ -40,6 +40,7 @@ internal static class DescriptionLimits
             description.Rows
         );
         Csv(description.Csv);
+        Units(description.Units);
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
@@ -72,6 +73,7 @@ internal static class DescriptionLimits
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Csv(report.Csv);
+        Units(report.Units);
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
@@ -151,6 +153,15 @@ internal static class DescriptionLimits
                 ),
             "its shape is not valid"
         );
+    }
+
+    private static void Units(IReadOnlyDictionary<string, string>? units)
+    {
+        Names([.. units?.Keys ?? []], DescriptionText.MaxItems, "column");
+        foreach (var unit in units?.Values ?? [])
+        {
+            Name(unit, "unit");
+        }
     }
 
     private static void Check(DescribedFeature feature)

@@ -67,6 +67,7 @@ internal static class DescriptionMerge
                 ? missing
                 : null,
             Csv = taken.Select(static report => report.Report.Csv).FirstOrDefault(static csv => csv is not null),
+            Units = ColumnUnits.Merge(taken.Select(static report => report.Report)),
             Scale = first.Scale,
             Standardize = first.Standardize,
             Rows = taken.Sum(report => report.Report.Rows),

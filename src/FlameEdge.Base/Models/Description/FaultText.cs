@@ -14,6 +14,11 @@ internal static class FaultText
     public static DataText ColumnHint(string name, IReadOnlyCollection<string> columns) =>
         DataText.Of(Hint(name, columns), "; the log of the gateway lists the file's columns");
 
+    /// <summary>Names the model's columns that a file or a row lacks, and those that it has in vain. It follows a subject.</summary>
+    public static string AbsentColumns(IReadOnlyList<string> absent, IReadOnlyList<string> unused) =>
+        $"has no {Listed(absent)}, which the model needs"
+        + (unused.Count == 0 ? string.Empty : $"; the model does not use {Listed(unused)}");
+
     /// <summary>The first names, each in quotes.</summary>
     public static string Listed(IEnumerable<string> names, int most = 12) =>
         ShortList.Of(names.Select(name => $"'{PlainText.Short(name)}'"), most);

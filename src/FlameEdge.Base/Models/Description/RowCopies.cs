@@ -9,6 +9,9 @@ internal sealed record RowCopies(string Meaning, int Rows, ClassCopies[] Classes
     /// <summary>The rows that a gateway keeps of each class, also of telemetry. Few faults are learned better from more.</summary>
     public const int OfClass = 200;
 
+    /// <inheritdoc cref="DataDescription.Units"/>
+    public IReadOnlyDictionary<string, string>? Units { get; init; }
+
     /// <summary>The copies before a job's first run.</summary>
     public static RowCopies None { get; } = new(string.Empty, 0, [], []);
 }
