@@ -1,4 +1,3 @@
-using FlameEdge.Data.Copies;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -17,29 +16,23 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <summary>Number of rows that the floor leaves out, because their classes are small.</summary>
     public int Withheld { get; init; }
 
-    /// <summary>What the agent keeps for later runs, and what it has added from earlier ones; null if it keeps no copies.</summary>
-    public CopyRenewal? Renewal { get; init; }
+    /// <inheritdoc cref="DataReport.Copies"/>
+    public RowCopies? Copies { get; init; }
 
-    /// <summary>Selects the dataset's part, adds the copies of classes that it lacks, applies its floor, then splits off its held-out rows.</summary>
+    /// <inheritdoc cref="DataReport.Copied"/>
+    public int Copied { get; init; }
+
+    /// <summary>Selects the dataset's part, applies its floor, then splits off its held-out rows.</summary>
     /// <exception cref="Diagnostics.DatasetException">The source cannot be split in this way, or has too few rows.</exception>
-    public static ChosenRows Of(DatasetSpec dataset, RowTable table)
-    {
-        // A part is cut by the source's own classes, so that all parts agree even if the job adds classes.
-        var part = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
-        if (dataset.Copies is not { } copies || PresentRows.Of(dataset, table, part) is not { } present)
-        {
-            return Split(dataset, table, part, table);
-        }
+    public static ChosenRows Of(DatasetSpec dataset, RowTable table) => Of(dataset, table, PartOf(dataset, table), table);
 
-        var renewal = CopyRenewal.Of(copies, present, dataset.Floor);
-        var joined = renewal.Added is [] ? table : RowsWithCopies.Of(present, renewal.Added);
-        return Split(dataset, joined, [.. part, .. Enumerable.Range(table.Count, joined.Count - table.Count)], table) with
-        {
-            Renewal = renewal,
-        };
-    }
+    /// <summary>The rows of the dataset's part. It is cut by the source's own classes, so all parts agree if a job adds classes.</summary>
+    public static int[] PartOf(DatasetSpec dataset, RowTable table) =>
+        dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
 
-    private static ChosenRows Split(DatasetSpec dataset, RowTable table, int[] part, RowTable source)
+    /// <summary>Applies the dataset's floor to some rows of a table, then splits off the held-out ones.</summary>
+    /// <param name="table">The rows of <paramref name="source"/>, which others may follow.</param>
+    public static ChosenRows Of(DatasetSpec dataset, RowTable table, int[] part, RowTable source)
     {
         var rows = SmallClasses.Allowed(dataset, table, part);
         if (dataset.HoldOut == 0)
@@ -96,9 +89,9 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             Standardize = dataset.Standardize.Kind,
             IsScored = dataset.IsScored,
             HeldOut = dataset.IsScored ? 0 : Held.Length,
-            Copies = Renewal?.Copies,
-            Copied = Renewal?.Added.Sum(static ofClass => ofClass.Rows.Length) ?? 0,
-            Removed = Renewal?.Copies.Removed is [_, ..] removed ? removed : null,
+            Copies = Copies,
+            Copied = Copied,
+            Removed = Copies?.Removed is [_, ..] removed ? removed : null,
         };
         if (report.Concerns is { } concerns)
         {

@@ -1,6 +1,6 @@
 using FlameEdge.Models;
-using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 
 namespace FlameEdge.Topology;
 

@@ -16,5 +16,5 @@ internal static class ProblemKinds
 
     /// <summary>The kinds that a controller lists.</summary>
     public static IReadOnlyList<string> Listed { get; } =
-    [Lost, FailedJob, UnusableModel, RefusedModel, NoVote, ForgottenClass, Upgrade, Isolated, OldRights];
+    [Lost, FailedJob, UnusableModel, RefusedModel, NoVote, Upgrade, ForgottenClass, Isolated, OldRights];
 }

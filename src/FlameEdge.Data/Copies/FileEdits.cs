@@ -1,4 +1,4 @@
-using FlameEdge.Models.Description;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Copies;
 

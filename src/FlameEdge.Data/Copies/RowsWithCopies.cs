@@ -1,4 +1,5 @@
 using FlameEdge.Models.Description;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Copies;
 
@@ -23,29 +24,23 @@ internal sealed class RowsWithCopies : RowTable
     /// <inheritdoc/>
     public override IEnumerable<string> FoundYesNo => _files.FoundYesNo;
 
-    /// <summary>Adds copies that have the columns of the present rows.</summary>
-    public static RowTable Of(PresentRows present, IReadOnlyList<ClassCopies> copies)
+    /// <summary>Chooses a dataset's rows, with the copies of the classes that its files lack.</summary>
+    public static ChosenRows Choose(DatasetSpec dataset, RowTable table)
     {
-        var kind = present.Report.Labels;
-        List<string> names = [.. present.Table.ClassNames];
-        if (kind == LabelKind.Names)
+        var part = ChosenRows.PartOf(dataset, table);
+        if (dataset.Copies is not { } copies || PresentRows.Of(dataset, table, part) is not { } present)
         {
-            names.AddRange([.. copies.Select(static ofClass => ofClass.Name).Except(names, StringComparer.OrdinalIgnoreCase)]);
+            return ChosenRows.Of(dataset, table, part, table);
         }
 
-        while (kind != LabelKind.Names && copies.Any(ofClass => ofClass.Label >= names.Count))
+        var renewal = CopyRenewal.Of(copies, present, dataset.Floor);
+        var joined = renewal.Added is [] ? table : Of(present, renewal.Added);
+        var added = joined.Count - table.Count;
+        return ChosenRows.Of(dataset, joined, [.. part, .. Enumerable.Range(table.Count, added)], table) with
         {
-            names.Add($"{names.Count}");
-        }
-
-        int[] labels = [.. copies.SelectMany(ofClass => Enumerable.Repeat(LabelOf(ofClass), ofClass.Rows.Length))];
-        var added = new Added([.. copies.SelectMany(static ofClass => ofClass.Rows)], labels, names, present);
-        return Join(present.Table, added, labels, ChosenRows.All(present.Columns.Length), factor: 1);
-
-        int LabelOf(ClassCopies ofClass) =>
-            kind == LabelKind.Names
-                ? names.FindIndex(name => name.Equals(ofClass.Name, StringComparison.OrdinalIgnoreCase))
-                : ofClass.Label;
+            Copies = renewal.Copies,
+            Copied = added,
+        };
     }
 
     /// <inheritdoc/>
@@ -104,6 +99,31 @@ internal sealed class RowsWithCopies : RowTable
         var places = ColumnPlaces.Of(PresentRows.NamesOf(description.Features), present.Columns);
         var labels = Array.ConvertAll(_added.Labels, label => classes[label]);
         return Join(_files.By(description), _added, labels, places, description.Scale / present.Report.Scale);
+    }
+
+    // The copies have the columns of the present rows.
+    private static RowsWithCopies Of(PresentRows present, IReadOnlyList<ClassCopies> copies)
+    {
+        var kind = present.Report.Labels;
+        List<string> names = [.. present.Table.ClassNames];
+        if (kind == LabelKind.Names)
+        {
+            names.AddRange([.. copies.Select(static ofClass => ofClass.Name).Except(names, StringComparer.OrdinalIgnoreCase)]);
+        }
+
+        while (kind != LabelKind.Names && copies.Any(ofClass => ofClass.Label >= names.Count))
+        {
+            names.Add($"{names.Count}");
+        }
+
+        int[] labels = [.. copies.SelectMany(ofClass => Enumerable.Repeat(LabelOf(ofClass), ofClass.Rows.Length))];
+        var added = new Added([.. copies.SelectMany(static ofClass => ofClass.Rows)], labels, names, present);
+        return Join(present.Table, added, labels, ChosenRows.All(present.Columns.Length), factor: 1);
+
+        int LabelOf(ClassCopies ofClass) =>
+            kind == LabelKind.Names
+                ? names.FindIndex(name => name.Equals(ofClass.Name, StringComparison.OrdinalIgnoreCase))
+                : ofClass.Label;
     }
 
     private static RowsWithCopies Join(RowTable files, Added added, int[] labels, int[] places, double factor) =>

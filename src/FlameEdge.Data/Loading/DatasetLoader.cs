@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Code;
+using FlameEdge.Data.Copies;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
 using FlameEdge.Data.Samples;
@@ -209,7 +210,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             ClassColumns.Require(table, source);
         }
 
-        return ChosenRows.Of(dataset, table);
+        return RowsWithCopies.Choose(dataset, table);
     }
 
     private static SourceSpec ReadFor(DatasetSpec dataset, SourceSpec source) =>

@@ -11,7 +11,7 @@ public partial class FolderOrderTests
     {
         ["Channels"] = ". | Forms, Presence | InMemory, Transfer",
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
-        ["Data"] = ". | Csv, Released, Samples, Vibration | Code | Loading",
+        ["Data"] = ". | Csv, Released, Samples, Vibration | Code, Copies | Loading",
         ["Hosting"] = ". | Agents",
         ["Live"] =
             "People | ., Answers, Detecting, Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "

@@ -220,6 +220,8 @@ public sealed record DataDescription
         this with
         {
             Doubts = other.Doubts,
+            Unlearned = other.Unlearned,
+            Removed = other.Removed,
             Rules = other.Rules,
             SampleRules = other.SampleRules,
             Csv = other.Csv,

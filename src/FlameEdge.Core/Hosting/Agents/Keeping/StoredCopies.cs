@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Files;
-using FlameEdge.Models.Description;
 using FlameEdge.State;
 using FlameEdge.Topology;
 

@@ -1,4 +1,4 @@
-namespace FlameEdge.Models.Description;
+namespace FlameEdge.Topology;
 
 /// <summary>The copies of a dataset's rows that a gateway keeps for the next runs of a repeating job. They never leave it.</summary>
 /// <param name="Meaning">What the labels and values mean. Copies with another meaning are not used.</param>
@@ -9,7 +9,7 @@ internal sealed record RowCopies(string Meaning, int Rows, ClassCopies[] Classes
     /// <summary>The rows that a gateway keeps of each class, also of telemetry. Few faults are learned better from more.</summary>
     public const int OfClass = 200;
 
-    /// <inheritdoc cref="DataDescription.Units"/>
+    /// <summary>The unit of each column that has one; null for none.</summary>
     public IReadOnlyDictionary<string, string>? Units { get; init; }
 
     /// <summary>The copies before a job's first run.</summary>
