@@ -48,7 +48,7 @@ internal sealed record AgentTask
     /// <summary>Why the agent gets no model of a job that it asks for, by the name that it uses.</summary>
     public IReadOnlyDictionary<string, string>? RefusedModels { get; init; }
 
-    /// <summary>The classes that people have given up, by the name of a job in <see cref="Models"/>. Its new models need not know them.</summary>
+    /// <summary>The classes that people have given up, by the name of a job. Its new models need not know them.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>>? GivenUp { get; init; }
 
     /// <summary>Runs that have left the task because they have completed, each as <c>JOB.GENERATION</c>.</summary>

@@ -313,7 +313,8 @@ internal sealed class MeasuredFile : IMeasuredRows
         {
             throw SourceFile.Fault(
                 $"{_table.Path}:{column.Odd.Line}",
-                $"column '{column.Name:shown}' holds \"{column.Odd.First}\", and {column.Odd.Count} of its {_table.Count} cells are no numbers; "
+                $"column '{column.Name:shown}' holds \"{column.Odd.First}\", "
+                    + $"and {column.Odd.Count} of its {_table.Count} cells are no numbers; "
                     + $"correct them, or leave them empty where the value is not known"
             );
         }

@@ -25,8 +25,9 @@ internal static class ModelChecks
             job,
             null,
             null,
-            $"{version.NameIn(job)} has learned no row of {FaultText.Listed(version.Forgotten ?? [], most: 3)}, so the earlier version stays in use. "
-                + $"Add such rows and run the job again. To give the class up, run 'flame-edge job accept {version.NameIn(job)}'"
+            $"{version.NameIn(job)} has learned no row of {FaultText.Listed(version.Forgotten ?? [], most: 3)}, "
+                + "so the earlier version stays in use. Add such rows and run the job again. "
+                + $"To give the class up, run 'flame-edge job accept {version.NameIn(job)}'"
         );
 
     private static IEnumerable<ModelProblem> WithoutVote(IEnumerable<JobLife> jobs) =>
