@@ -64,7 +64,7 @@ public sealed class HostedModelTests : IDisposable
                 fleet.Log.ToString
             );
             Assert.Equal((first, "first"), Answer(model));
-            await client.AcceptVersionAsync("presses", Token);
+            await client.AcceptVersionAsync((await client.ListVersionsAsync("presses", Token))[0].Name, Token);
             await Eventually.HoldsAsync(() => Answer(model).Class == "second", service.Log.ToString);
             await client.ControlAsync("presses", JobCommand.PreviousModel, Token);
             await Eventually.HoldsAsync(() => Answer(model) == (first, "first"), service.Log.ToString);
