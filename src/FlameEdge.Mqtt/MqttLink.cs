@@ -224,8 +224,21 @@ internal sealed partial class MqttLink : IAsyncDisposable
     public void Release(IReadOnlyCollection<string> held) => _subscriptions.Release(held);
 
     /// <summary>Ends subscriptions that are not held, across reconnects.</summary>
+    /// <exception cref="ChannelException">The broker closes the connection over a filter.</exception>
     public Task DropAsync(IReadOnlyCollection<string> filters, CancellationToken cancellationToken) =>
-        UntilDoneAsync(connection => connection.UnsubscribeAsync(filters, cancellationToken), cancellationToken);
+        UntilDoneAsync(
+            async connection =>
+            {
+                // RabbitMQ 3.10 ends only the subscriptions of the present connection.
+                if (connection is { IsOldVersion: true, Answer.IsSessionPresent: true })
+                {
+                    await connection.TrySubscribeAsync(filters, cancellationToken);
+                }
+
+                await connection.UnsubscribeAsync(filters, cancellationToken);
+            },
+            cancellationToken
+        );
 
     /// <summary>Releases subscriptions. Filters that other callers still hold stay subscribed.</summary>
     public async Task UnsubscribeAsync(IReadOnlyCollection<string> removed, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -68,7 +69,7 @@ internal sealed class SensorConnection : SideConnection
     }
 
     /// <summary>Subscribes until cancelled. The subscription then stays at the broker, because the next reader must miss nothing.</summary>
-    /// <exception cref="Diagnostics.ChannelException">The broker refuses a filter.</exception>
+    /// <exception cref="ChannelException">The broker refuses a filter.</exception>
     public async Task HoldAsync(string[] filters, CancellationToken cancellationToken)
     {
         // A former filter may overlap these.
@@ -166,7 +167,15 @@ internal sealed class SensorConnection : SideConnection
         using var held = await _tidying.EnterAsync(cancellationToken);
         if (_sessions.Of(Suffix).Except(Wanted).ToList() is [_, ..] unused)
         {
-            await Link.DropAsync(unused, cancellationToken);
+            try
+            {
+                await Link.DropAsync(unused, cancellationToken);
+            }
+            catch (ChannelException)
+            {
+                // The agent has lost the right to a filter. That must not stop the other datasets.
+            }
+
             _sessions.Remove(Suffix, unused.Except(Wanted));
         }
     }
