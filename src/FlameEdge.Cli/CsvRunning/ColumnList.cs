@@ -64,7 +64,7 @@ internal static class ColumnList
     private static string Content(ColumnValues column) =>
         column switch
         {
-            { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Empty } => column.WhyNoFeature,
+            { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Identifier or ColumnUse.Empty } => column.WhyNoFeature,
             { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
             { Texts.Count: 1 } => $"always {PlainText.Short(column.Texts.First())}",
             _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",

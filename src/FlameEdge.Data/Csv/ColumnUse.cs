@@ -9,6 +9,7 @@ internal static class ColumnUse
     /// <summary>The reasons why a column is not a feature.</summary>
     public const string TimeStamp = "time stamp",
         RowNumber = "row number",
+        Identifier = "identifier",
         Text = "text",
         PartlyText = "partly text",
         Empty = "empty",
@@ -87,6 +88,7 @@ internal static class ColumnUse
         return Array.Exists(s_partsOfTime, name => name.Equals(column.Name, StringComparison.OrdinalIgnoreCase)) ? null
             : IsTimeStamp(column) ? TimeStamp
             : CountsRows(column) ? RowNumber
+            : IdColumn.Is(column) ? Identifier
             : null;
     }
 

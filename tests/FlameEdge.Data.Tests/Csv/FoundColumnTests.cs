@@ -33,6 +33,24 @@ public class FoundColumnTests : TemporaryFiles
     }
 
     [Theory]
+    [InlineData("order_id", 1009, true)]
+    [InlineData("Serial number", 1009, true)]
+    [InlineData("partId", 1009, true)]
+    [InlineData("tool_id", 11, false)]
+    [InlineData("fluid", 1009, false)]
+    public void An_id_that_never_repeats_is_learned_from_only_if_the_job_or_a_stored_run_names_it(string name, int values, bool isLeftOut)
+    {
+        var rows = string.Concat(Enumerable.Range(0, 100).Select(row => $"{row * 389 % values},{row * 7 % 13},{row % 2}\n"));
+        var source = Csv($"{name},x,label\n{rows}");
+        var stored = DataDescription.Of([Survey(source with { Features = [new() { Column = name }] })]);
+
+        var loaded = new DatasetLoader().Load(ReferenceSpecs.Dataset(source), stored).Rows;
+
+        Assert.Equal(isLeftOut ? "identifier" : null, Survey(source).LeftOut.GetValueOrDefault(name));
+        Assert.Equal([0, 389 % values], loaded.Features.ToArray()[..2]);
+    }
+
+    [Theory]
     [InlineData("21.5 °C", "70.7 °F")]
     [InlineData("1.5k", "980k")]
     [InlineData("<0.5", "<0.5")]
