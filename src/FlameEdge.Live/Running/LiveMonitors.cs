@@ -168,12 +168,14 @@ internal sealed class LiveMonitors : IAsyncDisposable
         if ((now - length ?? _host.LastActive) is { } since)
         {
             var kept = isKept ? "readings sent with QoS 0 may be missing" : "the broker has kept no readings of that time";
-            var cause = length is null ? "the agent was not running" : "the agent had no connection for its sensors";
+            var cause = length is null ? "the agent was not running" : "the agent could not hear its sensors";
+            since = since < now ? since : now;
+            var text = $"{cause} for up to {TimeWords.Of(now - since)}; {kept}";
             _gaps.TryAdd(
-                new JournalEntry("gap", $"{cause}; {kept}")
+                new JournalEntry("gap", text)
                 {
                     Time = now,
-                    Since = since < now ? since : now,
+                    Since = since,
                     Until = now,
                 }
             );
