@@ -22,7 +22,10 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <inheritdoc cref="DataReport.Copied"/>
     public int Copied { get; init; }
 
-    /// <summary>Selects the dataset's part, applies its floor, then splits off its held-out rows.</summary>
+    /// <summary>Number of rows that are left out, because their label is a failed read.</summary>
+    public int Failed { get; init; }
+
+    /// <summary>Selects the sound rows of the dataset's part, applies its floor, then splits off its held-out rows.</summary>
     /// <exception cref="Diagnostics.DatasetException">The source cannot be split in this way, or has too few rows.</exception>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table) => Of(dataset, table, PartOf(dataset, table), table);
 
@@ -34,32 +37,10 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <param name="table">The rows of <paramref name="source"/>, which others may follow.</param>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table, int[] part, RowTable source)
     {
-        var rows = SmallClasses.Allowed(dataset, table, part);
-        if (dataset.HoldOut == 0)
-        {
-            return new(dataset.IsScored ? table : table.ForLearning(rows), rows, rows, []) { Withheld = part.Length - rows.Length };
-        }
-
-        var (learned, held) = SmallClasses.Refill(dataset, table, rows, HoldOut.Cut(table, rows, dataset.HoldOut));
-        if ((dataset.Source is null || dataset.Source.Ahead is not null) && held.Length > 0)
-        {
-            // A label measured after the cut would leak the held-out data into training.
-            var first = held.GroupBy(table.FileOf).ToDictionary(static file => file.Key, static file => file.Min());
-            learned = [.. learned.Where(row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut))];
-        }
-
-        var apart = table.Apart(learned, () => HeldOfAllParts(dataset, source, held));
-        if (apart.Length == 0 && learned.Length > 0)
-        {
-            throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
-        }
-
-        var kept = SmallClasses.Learnable(dataset, table, apart);
-        return new(table.ForLearning(kept), dataset.IsScored ? held : kept, kept, held)
-        {
-            Overlapping = learned.Length - apart.Length,
-            Withheld = part.Length - rows.Length + apart.Length - kept.Length,
-        };
+        var sound = dataset is { Predicts: PredictionKind.Number, KeepsFailedReads: false }
+            ? FailedCells.WithSoundLabels(table, part)
+            : part;
+        return Split(dataset, table, sound, source) with { Failed = part.Length - sound.Length };
     }
 
     /// <summary>A view of <see cref="Table"/>, such as that of a job, without the features that too few of these rows have.</summary>
@@ -101,12 +82,56 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         report = FlooredReport.Of(report, dataset, this);
         if (Overlapping > 0)
         {
-            var line = $"{dataset.Id}: {Overlapping} windows are not learned from: they overlap one that is held out.";
-            report = report with { Warnings = [.. report.Warnings, line], WarningsForOthers = [.. report.WarningsForOthers, line] };
+            report = WithLine(report, $"{dataset.Id}: {Overlapping} windows are not learned from: they overlap one that is held out.");
+        }
+
+        if (Failed > 0)
+        {
+            report = WithLine(
+                report,
+                $"{dataset.Id}: {SmallClasses.Counted(Failed)} left out, with a failed read or a total as the label."
+            );
         }
 
         return YesNoFeatures.Fit(report, dataset, Table);
     }
+
+    private static ChosenRows Split(DatasetSpec dataset, RowTable table, int[] part, RowTable source)
+    {
+        var rows = SmallClasses.Allowed(dataset, table, part);
+        if (dataset.HoldOut == 0)
+        {
+            return new(dataset.IsScored ? table : table.ForLearning(rows), rows, rows, []) { Withheld = part.Length - rows.Length };
+        }
+
+        var (learned, held) = SmallClasses.Refill(dataset, table, rows, HoldOut.Cut(table, rows, dataset.HoldOut));
+        if ((dataset.Source is null || dataset.Source.Ahead is not null) && held.Length > 0)
+        {
+            // A label measured after the cut would leak the held-out data into training.
+            var first = held.GroupBy(table.FileOf).ToDictionary(static file => file.Key, static file => file.Min());
+            learned = [.. learned.Where(row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut))];
+        }
+
+        var apart = table.Apart(learned, () => HeldOfAllParts(dataset, source, held));
+        if (apart.Length == 0 && learned.Length > 0)
+        {
+            throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
+        }
+
+        var kept = SmallClasses.Learnable(dataset, table, apart);
+        return new(table.ForLearning(kept), dataset.IsScored ? held : kept, kept, held)
+        {
+            Overlapping = learned.Length - apart.Length,
+            Withheld = part.Length - rows.Length + apart.Length - kept.Length,
+        };
+    }
+
+    private static DataReport WithLine(DataReport report, string line) =>
+        report with
+        {
+            Warnings = [.. report.Warnings, line],
+            WarningsForOthers = [.. report.WarningsForOthers, line],
+        };
 
     private ScoredRows? ScoredOf(DatasetSpec dataset)
     {

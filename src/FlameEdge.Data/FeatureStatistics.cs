@@ -12,24 +12,28 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// <summary>What a missing value becomes, one for each mean; null or empty for 0.</summary>
     public double[]? Fill { get; init; }
 
+    /// <summary>The failed reads among the rows to standardize; null for none.</summary>
+    public FailedCells? Failed { get; init; }
+
     /// <summary>
     /// Computes the statistics over the rows of several tables together. It makes two passes in double, so that a large mean causes no loss
     /// of precision.
     /// </summary>
-    public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
+    public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool, bool replacesFailedReads = false)
     {
+        FailedCells?[] failed = [.. pool.Select(one => replacesFailedReads ? FailedCells.In(one.Table, one.Rows) : null)];
         var features = pool[0].Table.ScaleCount;
         var sum = new double[features];
         var count = new long[features];
         var mean = new double[features];
         var squares = new double[features];
-        Visit(pool, row => Sum(row, sum, count));
+        Visit(pool, failed, row => Sum(row, sum, count));
         for (var feature = 0; feature < features; feature++)
         {
             mean[feature] = count[feature] == 0 ? 0 : sum[feature] / count[feature];
         }
 
-        Visit(pool, row => SumSquares(row, mean, squares));
+        Visit(pool, failed, row => SumSquares(row, mean, squares));
         double[] deviation = [.. squares.Zip(count, (total, n) => Positive(n == 0 ? 0 : Math.Sqrt(total / n)))];
         if (!TensorPrimitives.IsFiniteAll<double>(deviation))
         {
@@ -61,6 +65,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// <summary>Computes (x − mean) / deviation in place. A missing value becomes 0, the standardized mean.</summary>
     public void Standardize(Span<double> features)
     {
+        Failed?.Limit(features, Mean, Deviation);
         if (features.Length == Mean.Length)
         {
             TensorPrimitives.Subtract(features, Mean, features);
@@ -142,9 +147,9 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         }
     }
 
-    private static void Visit(IReadOnlyList<(RowTable Table, int[] Rows)> pool, Action<ReadOnlySpan<double>> visit)
+    private static void Visit(IReadOnlyList<(RowTable Table, int[] Rows)> pool, FailedCells?[] failed, Action<ReadOnlySpan<double>> visit)
     {
-        foreach (var (table, rows) in pool)
+        foreach (var ((table, rows), cells) in pool.Zip(failed))
         {
             var features = table.FeatureCount;
             var atOnce = table.RowsAtOnce;
@@ -153,6 +158,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             {
                 var some = rows.AsSpan(start, Math.Min(atOnce, rows.Length - start));
                 table.Read(some, block);
+                cells?.Replace(block);
                 for (var i = 0; i < some.Length; i++)
                 {
                     visit(block.AsSpan(i * features, features));

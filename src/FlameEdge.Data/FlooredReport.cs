@@ -15,7 +15,8 @@ internal static class FlooredReport
     {
         var floor = dataset.Floor;
         var counts = SparseFeatures.CountsOf(floor, chosen.Table, chosen.Learned, chosen.Held);
-        if (dataset.ReportsSums && report.Standardize == "pooled")
+        var offersScale = dataset.OffersScale && report is { Standardize: "none", IsScored: false, Shape: null, Format: null, Scale: 1 };
+        if (dataset.ReportsSums && (report.Standardize == "pooled" || offersScale))
         {
             report = TableMoments.AddTo(report, SparseFeatures.Without(floor, chosen.Table, counts), chosen.Rows);
         }

@@ -7,7 +7,7 @@ namespace FlameEdge.Data;
 /// </summary>
 internal static class TableMoments
 {
-    /// <summary>Returns the sums for each mean and deviation. Missing values are skipped.</summary>
+    /// <summary>Returns the sums for each mean and deviation. Missing values are skipped, and failed reads replaced.</summary>
     /// <param name="table">
     /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, and with two values for a cycle or a compass point.
     /// </param>
@@ -25,11 +25,13 @@ internal static class TableMoments
             counters[feature] = new();
         }
 
+        var failed = FailedCells.In(table, rows);
         var block = new double[table.RowsAtOnce * table.FeatureCount];
         while (!rows.IsEmpty)
         {
             var some = rows[..Math.Min(rows.Length, table.RowsAtOnce)];
             table.Read(some, block);
+            failed?.Replace(block);
             for (var i = 0; i < some.Length * table.FeatureCount; i++)
             {
                 var feature = i % table.FeatureCount;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -28,8 +29,13 @@ internal static class Divergence
     private const double MostlyRight = 0.9;
 
     /// <summary>Why the last model of a run is no result; null if it is one. An own loop need not give a loss.</summary>
+    /// <remarks>A file that is only scored has not learned. With <c>fedper</c>, the shared model is only a part of each model.</remarks>
     public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows) =>
-        HasNoFiniteLoss(last) && (context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0)
+        (
+            HasNoFiniteLoss(last)
+                ? context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0
+                : last.Round > 0 && ModelDoubts.IsJudged(context.Job)
+        )
             ? Of(context, last, rows)
             : null;
 
@@ -79,7 +85,8 @@ internal static class Divergence
     private static string Remedy(Dataset? rows, DataDescription? description, double learningRate)
     {
         var rate = string.Create(CultureInfo.InvariantCulture, $"training.learningRate ({learningRate})");
-        return rows is not { Count: > 0 } ? $"learning diverged: write standardize: pooled in the datasets, or lower {rate}"
+        return description is { Standardize: not "none" } ? $"learning diverged: lower {rate}"
+            : rows is not { Count: > 0 } ? $"learning diverged: write standardize: pooled in the datasets, or lower {rate}"
             : Largest(rows) is var (feature, value) && value > LargestScaled
                 ? string.Create(
                     CultureInfo.InvariantCulture,
@@ -105,9 +112,9 @@ internal static class Divergence
     private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) =>
         round.Numbers is { } numbers
             ? numbers.Count == 0 || numbers.Any(static number => number.Class is null && number.Mae > TimesGuessing * number.Mean?.Mae)
-            : rows is { ClassCount: > 1 }
+            : (rows?.ClassCount ?? round.Matrix?.Classes.Count) is > 1 and var classes
                 && round.Loss is { } loss
-                && !(loss <= TimesGuessing * Math.Log(rows.ClassCount))
+                && !(loss <= TimesGuessing * Math.Log(classes))
                 && !(round.Accuracy > MostlyRight);
 
     private static (int Feature, float Value) Largest(Dataset rows)

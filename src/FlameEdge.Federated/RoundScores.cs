@@ -18,8 +18,7 @@ internal static class RoundScores
                 Accuracy = score.Numbers is null ? score.Accuracy : null,
                 Loss = HeldScore.Finite(score.Loss),
                 EvaluationRows = score.Samples,
-                Matrix = MatrixOf(score.Matrix, score.Thresholds?.Values, description)
-                    ?.Within(score.Samples, (long)Math.Round(score.Accuracy * score.Samples)),
+                Matrix = MatrixOf(score.Matrix, description)?.Within(score.Samples, (long)Math.Round(score.Accuracy * score.Samples)),
                 Numbers = score.Numbers,
             };
 
@@ -33,15 +32,13 @@ internal static class RoundScores
             Loss = total.Loss,
             EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
             NonFiniteRows = score.NonFiniteRows > 0 ? (int)Math.Min(score.NonFiniteRows, int.MaxValue) : null,
-            Matrix = MatrixOf(score.Matrix, score.Thresholds, description)?.Within(score.Rows, score.Right),
+            Matrix = MatrixOf(score.Matrix, description)?.Within(score.Rows, score.Right),
             Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
             Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
             Metrics = score.Named is null ? null : NamedSum.MeansOf(score.Named).Metrics,
         };
     }
 
-    private static ConfusionMatrix? MatrixOf(ConfusionMatrix? matrix, IReadOnlyList<long>? counts, DataDescription? description) =>
-        matrix is null or { Rows: 0 }
-            ? null
-            : RareClasses.WithThresholds(matrix, ThresholdCounts.Of(counts, matrix)).Named(description?.Classes);
+    private static ConfusionMatrix? MatrixOf(ConfusionMatrix? matrix, DataDescription? description) =>
+        matrix is null or { Rows: 0 } ? null : matrix.Named(description?.Classes);
 }

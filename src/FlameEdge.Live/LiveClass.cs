@@ -3,7 +3,7 @@ namespace FlameEdge.Live;
 /// <summary>The class of one picture or clip. Each message that the agent can read gets one, in the order of arrival.</summary>
 internal sealed record LiveClass
 {
-    /// <summary>The most probable class, at any confidence. Missing if the model has no answer.</summary>
+    /// <summary>The class that the model names, at any confidence. Missing if the model has no answer.</summary>
     public string? Class { get; init; }
 
     /// <summary>The probability of the class, from 0 to 1. For a clip, it is the mean over its windows.</summary>

@@ -204,7 +204,13 @@ public sealed partial class FlameEdgeModel : IDisposable
         }
     }
 
-    private Prediction Signed(Prediction prediction) => prediction with { Classes = Classes, Version = Version };
+    private Prediction Signed(Prediction prediction) =>
+        prediction with
+        {
+            Classes = Classes,
+            Weights = _predictor.Description.ClassWeights,
+            Version = Version,
+        };
 
     private static FilePrediction Read(Predictor predictor, string path, CsvSpec given)
     {

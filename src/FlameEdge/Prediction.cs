@@ -5,7 +5,7 @@ namespace FlameEdge;
 
 /// <summary>What a model predicts for a row.</summary>
 /// <param name="Class">
-/// The most probable class, or the one that thresholds have chosen. Null if the model predicts measured values, or if a value is missing
+/// The most probable class, a favored rare one, or the choice of thresholds. Null if the model predicts values, or if a value is missing
 /// and has no replacement.
 /// </param>
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
@@ -45,8 +45,11 @@ public sealed record Prediction(
     /// <summary>The version of a job that has predicted, such as <c>presses@3fa1c0de</c>. Null unless it is from a fleet.</summary>
     public string? Version { get; init; }
 
+    /// <inheritdoc cref="Models.Description.DataDescription.ClassWeights"/>
+    internal IReadOnlyList<float>? Weights { get; init; }
+
     /// <summary>
-    /// A copy that names this class if its probability is at least the threshold, and otherwise the most probable other class. A low
+    /// A copy that names this class if its probability is at least the threshold, and otherwise the model's choice of the others. A low
     /// threshold finds more rows of a rare fault, and gives more false alarms.
     /// </summary>
     /// <remarks>It replaces earlier thresholds: give several to <see cref="WithThresholds"/>. <see cref="FileClass"/> stays.</remarks>
@@ -120,7 +123,7 @@ public sealed record Prediction(
         }
 
         var found = ClassThresholds
-            .Of(Classes, thresholds, static problem => Refusal(problem, nameof(thresholds)))
+            .Of(Classes, Weights, thresholds, static problem => Refusal(problem, nameof(thresholds)))
             .Choose([.. Probabilities.Select(static probability => (float)probability)]);
         return this with { Class = found.Index < 0 ? null : found.Class, Confidence = found.Confidence };
     }

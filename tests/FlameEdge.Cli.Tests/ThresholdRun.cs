@@ -10,8 +10,6 @@ public sealed class ThresholdRun : IAsyncLifetime
 
     private readonly TemporaryFolder _folder = new();
 
-    public string Output { get; private set; } = "";
-
     public string Predictor => _folder["out", "predictor.onnx"];
 
     /// <summary>A file with the same rows as the run has held out.</summary>
@@ -21,9 +19,17 @@ public sealed class ThresholdRun : IAsyncLifetime
     {
         await File.WriteAllLinesAsync(_folder["parts.csv"], Lines(2500), TestContext.Current.CancellationToken);
         await File.WriteAllLinesAsync(Scored, Lines(500), TestContext.Current.CancellationToken);
-        var run = await Outcome.OfAsync("run", _folder["parts.csv"], "--label", "state", "--out", _folder["out"]);
+        var run = await Outcome.OfAsync(
+            "run",
+            _folder["parts.csv"],
+            "--label",
+            "state",
+            "--set",
+            "favorRare=false",
+            "--out",
+            _folder["out"]
+        );
         Assert.True(run.Code == ExitCode.Ok, run.Error);
-        Output = run.Output;
     }
 
     public ValueTask DisposeAsync()

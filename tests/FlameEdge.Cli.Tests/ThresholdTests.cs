@@ -1,6 +1,6 @@
 namespace FlameEdge.Cli.Tests;
 
-/// <summary>A run names a threshold for a rare class, and <c>model predict</c> and C# answer by it.</summary>
+/// <summary><c>model predict</c> and C# name a class by the threshold that a user gives.</summary>
 public sealed class ThresholdTests(ThresholdRun run) : IClassFixture<ThresholdRun>
 {
     private static readonly Prediction s_three = new("ok", 0.6, new Dictionary<string, double>(), [0.6, 0.3, 0.1f])
@@ -8,24 +8,11 @@ public sealed class ThresholdTests(ThresholdRun run) : IClassFixture<ThresholdRu
         Classes = ["ok", "worn", "leak"],
     };
 
-    [Fact]
-    public void The_run_shows_what_a_threshold_finds_and_costs()
-    {
-        Assert.Contains(
-            "To find more of 'a=b c', add --threshold \"a=b c=0.04\" to 'model predict'. "
-                + "That finds 10 of these 10 rows instead of 0, and wrongly marks 40 of the 490 others instead of 0.\n",
-            run.Output,
-            StringComparison.Ordinal
-        );
-        Assert.DoesNotContain("most frequent class", run.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("window", run.Output, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(null, 0, "0.9800")]
     [InlineData("a=b c=0.04", 50, "0.9200")]
     [InlineData("ok=0.9", 50, "0.9200")]
-    public async Task The_command_marks_the_rows_that_the_run_has_counted(string? threshold, int marked, string accuracy)
+    public async Task The_command_marks_the_rows_that_reach_the_threshold(string? threshold, int marked, string accuracy)
     {
         string[] option = threshold is null ? [] : ["--threshold", threshold];
 
@@ -82,6 +69,10 @@ public sealed class ThresholdTests(ThresholdRun run) : IClassFixture<ThresholdRu
 
         Assert.Equal(expected, s_three.WithThresholds(thresholds).Class);
     }
+
+    [Fact]
+    public void A_rare_class_stays_favored_beside_the_threshold_of_another() =>
+        Assert.Equal("worn", (s_three with { Weights = [1, 3, 1] }).WithThreshold("leak", 0.5).Class);
 
     [Fact]
     public void A_row_without_an_answer_gets_none_and_wrong_calls_throw()

@@ -80,6 +80,18 @@ tree_figures() {
   return "$code"
 }
 
+# ./test long default-figures [SET…]
+# Prints the table of docs/reports/defaults.md in half an hour. A SET is a folder of the reference data, such as plants/ai4i.
+# Needs a python3 with lightgbm, pandas and scikit-learn. PYTHON names another one. artifacts/builds keeps the figures of each build.
+default_figures() {
+  require_data
+  require "${PYTHON:-python3}"
+  build src/FlameEdge.Cli
+  use_release b2d5782f
+  "${PYTHON:-python3}" tests/tools/default_figures.py "$shared/data" "$builds/default-figures" \
+    "$root/${tool_dll%.dll}" "$builds/b2d5782f/${tool_dll%.dll}" "$@"
+}
+
 # ./test long runtime-curves
 # The long form of RuntimeTests. Writes artifacts/reports/runtimes.md.
 runtime_curves() {

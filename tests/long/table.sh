@@ -66,6 +66,7 @@ canoe-mixed         learning   measurement  Canoe with helper and target on diff
 canoe-paper         learning   measurement  The gain and the bytes of Canoe with built-in models and own networks, beside FedAvg
 canoe-regression    learning   measurement  Canoe for a number in place of classes
 codec-curves        learning   measurement  Accuracy against uploaded bytes for each codec
+default-figures     learning   measurement  The defaults of run beside LightGBM on 13 tables: clean, with a failed read, and at unlike sites
 detector-figures    live       measurement  Faults found and false alarms on recordings of machines
 engine-figures      learning   measurement  Speed and memory of both engines, side by side
 fast-rounds         lines      measurement  Rounds on a fast line, in turns with those of f62a8d4f

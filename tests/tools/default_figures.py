@@ -148,6 +148,16 @@ def with_unlike_sites(case: Case, seed: int) -> Case:
     return Case([rows[site == number] for number in range(3)], case.test, case.is_number)
 
 
+def without_held_rows(case: Case) -> Case:
+    """The rows that `run` learns from: it holds out the last fifth of each class at each site."""
+
+    def learned(site: pd.DataFrame) -> pd.DataFrame:
+        groups = site.groupby(np.zeros(len(site)) if case.is_number else site[case.label])[case.label]
+        return site[groups.cumcount(ascending=False) >= groups.transform("size") // 5]
+
+    return Case([learned(site) for site in case.sites], case.test, case.is_number)
+
+
 def of_lightgbm(case: Case, seed: int) -> float:
     learned = sum(map(len, case.sites))
     rows = pd.concat([*case.sites, case.test], ignore_index=True)
@@ -200,7 +210,8 @@ def line_of(name: str, case: Case, folder: Path, tool: Path, released: Path) -> 
     failed = [with_failed_read(case, seed) for seed in SEEDS]
     unlike = [with_unlike_sites(case, seed) for seed in SEEDS]
     goal = mean_figure(folder, None, clean)
-    others = [goal, mean_figure(folder, None, failed), mean_figure(folder, released, clean)]
+    others = [goal, mean_figure(folder, None, [without_held_rows(case) for _ in SEEDS])]
+    others += [mean_figure(folder, None, failed), mean_figure(folder, released, clean)]
     ours = [mean_figure(folder, tool, cases) for cases in (clean, failed, unlike)]
     cells = [f"`{Path(name).name}`", "error" if case.is_number else "F1", str(sum(map(len, case.sites))), *map(text, others)]
     cells += [f"**{text(figure)}**" if case.misses(figure, goal) else text(figure) for figure in ours]
@@ -210,8 +221,8 @@ def line_of(name: str, case: Case, folder: Path, tool: Path, released: Path) -> 
 def main() -> None:
     data, folder, tool, released = (Path(word).resolve() for word in sys.argv[1:5])
     folder.mkdir(parents=True, exist_ok=True)
-    print("| set | figure | rows | LightGBM | LightGBM, failed read | 0.5.0 | clean | failed read | unlike sites |")
-    print("|---|---|---:|---:|---:|---:|---:|---:|---:|")
+    print("| set | figure | rows | LightGBM | LightGBM, 80 % | LightGBM, failed read | 0.5.0 | clean | failed read | unlike sites |")
+    print("|---|---|---:|---:|---:|---:|---:|---:|---:|---:|")
     for name in sys.argv[5:] or SETS:
         print(line_of(name, SETS[name](data / name), folder, tool, released), flush=True)
 

@@ -103,6 +103,9 @@ public sealed class Dataset
     /// <summary>True if a model learns to give each row's features again.</summary>
     internal bool IsOwnTarget { get; init; }
 
+    /// <inheritdoc cref="DataDescription.ClassWeights"/>
+    internal IReadOnlyList<float>? ClassWeights { get; init; }
+
     /// <summary>The datasets that these rows were joined from; empty for the rows of one.</summary>
     internal IReadOnlyList<(string Name, int First, int Count)> Parts { get; set; } = [];
 
@@ -197,10 +200,20 @@ public sealed class Dataset
     /// <param name="isCompact">False to copy the rows now, so that the result does not keep their source in memory.</param>
     internal Dataset Like(string name, int classCount, bool isCompact, RowCopy copy, int[] labels, MeasuredLabels? measured)
     {
-        var compact = new Dataset(name, SampleShape, classCount, copy, labels) { Measured = measured, IsOwnTarget = IsOwnTarget };
+        var compact = new Dataset(name, SampleShape, classCount, copy, labels)
+        {
+            Measured = measured,
+            IsOwnTarget = IsOwnTarget,
+            ClassWeights = ClassWeights,
+        };
         return isCompact
             ? compact
-            : new(name, SampleShape, classCount, compact.Features, labels) { Measured = measured, IsOwnTarget = IsOwnTarget };
+            : new(name, SampleShape, classCount, compact.Features, labels)
+            {
+                Measured = measured,
+                IsOwnTarget = IsOwnTarget,
+                ClassWeights = ClassWeights,
+            };
     }
 
     private ReadOnlyMemory<float> Converted()

@@ -108,9 +108,6 @@ public sealed record EvaluationResult(int Samples, double Accuracy, double Loss)
     /// <summary>The sums behind these errors, which can be added to those of other workers.</summary>
     internal IReadOnlyList<NumberSums>? Sums { get; init; }
 
-    /// <summary>The rows that each class would get with lower thresholds; null if they are not counted.</summary>
-    internal ThresholdCounts? Thresholds { get; init; }
-
     /// <summary>True if the public figures are equal.</summary>
     public bool Equals(EvaluationResult? other) => other is not null && Figures().Equals(other.Figures());
 

@@ -9,7 +9,6 @@ namespace FlameEdge.Models;
 public sealed class ScoreCounter(TrainingSpec training, int classCount)
 {
     private readonly ClassCounter _classes = new(classCount);
-    private readonly ThresholdCounts? _thresholds = training.PredictsNumbers ? null : ThresholdCounts.For(classCount);
     private readonly double[] _values = new double[classCount];
     private NumberCounter? _numbers;
     private ReconstructionCounter? _inputs;
@@ -19,13 +18,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     /// <summary>Scores one row.</summary>
     /// <param name="logits">The model's outputs, one per class.</param>
     /// <param name="label">The row's class.</param>
-    public void Add(ReadOnlySpan<float> logits, int label)
-    {
-        _classes.Add(label, Scoring.ArgMax(logits));
-        _thresholds?.Add(training.Loss, logits, label);
-        _loss += Scoring.Loss(training, logits, label);
-        _rows++;
-    }
+    public void Add(ReadOnlySpan<float> logits, int label) => AddClass(logits, label, weights: null);
 
     /// <summary>Scores one row of a dataset, against its class or its measured values.</summary>
     /// <param name="outputs">The model's outputs for the row.</param>
@@ -35,7 +28,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     {
         if (!data.HasNumbers)
         {
-            Add(outputs, data.Labels.Span[row]);
+            AddClass(outputs, data.Labels.Span[row], data.ClassWeights);
             return;
         }
 
@@ -82,10 +75,13 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
         }
 
         var matrix = _classes.ToMatrix();
-        return new EvaluationResult(_rows, (double)matrix.Right / _rows, _loss / _rows)
-        {
-            Matrix = matrix,
-            Thresholds = _thresholds?.Copy(),
-        };
+        return new EvaluationResult(_rows, (double)matrix.Right / _rows, _loss / _rows) { Matrix = matrix };
+    }
+
+    private void AddClass(ReadOnlySpan<float> logits, int label, IReadOnlyList<float>? weights)
+    {
+        _classes.Add(label, ClassWeights.Choose(weights, training.Loss, logits));
+        _loss += Scoring.Loss(training, logits, label);
+        _rows++;
     }
 }

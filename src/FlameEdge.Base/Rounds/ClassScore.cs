@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace FlameEdge.Rounds;
 
 /// <summary>Scores of a class.</summary>
@@ -14,8 +12,4 @@ public sealed record ClassScore(string Name, long Rows, long Predicted, long Rig
 
     /// <summary>Share of the rows of this class that the model found, from 0 to 1. Missing without such rows.</summary>
     public double? Recall => Rows == 0 ? null : (double)Right / Rows;
-
-    /// <summary>For a rare class: its scores with a lower threshold. Missing unless that finds more rows, and more than chance.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ThresholdScore? Lowered { get; init; }
 }

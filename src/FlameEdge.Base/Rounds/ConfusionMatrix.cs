@@ -105,7 +105,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>A copy with only the sums of each class.</summary>
     public ConfusionMatrix WithoutCounts() => new(Classes, [], Pooled);
 
-    /// <summary>Adds another matrix. The result has the class names of this matrix, and no <see cref="ClassScore.Lowered"/>.</summary>
+    /// <summary>Adds another matrix. The result has the class names of this matrix.</summary>
     /// <exception cref="ArgumentException">The numbers of classes differ.</exception>
     public ConfusionMatrix Plus(ConfusionMatrix other)
     {
@@ -141,24 +141,9 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Classes.Count, Rows, Right);
 
-    /// <summary>A copy whose classes have these scores at a lower threshold.</summary>
-    /// <exception cref="ArgumentException">A score cannot be one of these rows.</exception>
-    internal ConfusionMatrix WithLowered(IReadOnlyList<ThresholdScore?> scores) =>
-        Classes.Zip(scores, Fits).All(static fits => fits)
-            ? new([.. Classes.Zip(scores, static (one, score) => one with { Lowered = score })], _counts, Pooled)
-            : throw new ArgumentException("a threshold is no probability, or its counts do not fit the rows", nameof(scores));
-
     /// <summary>A copy that is part of a score with these totals. Totals that cannot hold the table are ignored.</summary>
     internal ConfusionMatrix Within(long rows, long right) =>
         rows <= LargestCount && right >= Right && right - Right <= rows - Rows ? new(Classes, _counts, (rows - Rows, right - Right)) : this;
-
-    private bool Fits(ClassScore one, ThresholdScore? score) =>
-        score is null
-        || (
-            score is { Threshold: > 0 and <= 1, Right: >= 0 }
-            && score.Right <= Math.Min(one.Rows, score.Predicted)
-            && score.Predicted - score.Right <= Rows - one.Rows
-        );
 
     private static string NameOf(IReadOnlyList<string>? names, int index) =>
         index < names?.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture);

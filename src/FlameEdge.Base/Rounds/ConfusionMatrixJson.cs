@@ -33,7 +33,7 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
                 matrix = matrix.Within(matrix.Rows + Count(pooled, "rows"), matrix.Right + Count(pooled, "right"));
             }
 
-            return matrix.WithLowered([.. classes.EnumerateArray().Select(LoweredOf)]);
+            return matrix;
         }
         catch (Exception error)
             when (error is KeyNotFoundException or InvalidOperationException or FormatException or ArgumentException or OverflowException)
@@ -94,11 +94,6 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 
     private static string NameOf(JsonElement one) => one.GetProperty("name").GetString() ?? throw new JsonException("a class has no name.");
 
-    private static ThresholdScore? LoweredOf(JsonElement one) =>
-        one.TryGetProperty("lowered", out var score)
-            ? new(score.GetProperty("threshold").GetDouble(), Count(score, "predicted"), Count(score, "right"))
-            : null;
-
     private static long Count(JsonElement one, string name) => one.GetProperty(name).GetInt64();
 
     private static void Write(Utf8JsonWriter line, ClassScore one)
@@ -116,15 +111,6 @@ internal sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         if (one.Recall is { } recall)
         {
             line.WriteNumber("recall", Math.Round(recall, Decimals));
-        }
-
-        if (one.Lowered is { } lowered)
-        {
-            line.WriteStartObject("lowered");
-            line.WriteNumber("threshold", lowered.Threshold);
-            line.WriteNumber("predicted", lowered.Predicted);
-            line.WriteNumber("right", lowered.Right);
-            line.WriteEndObject();
         }
 
         line.WriteEndObject();

@@ -8,6 +8,9 @@ public sealed record ErrorSpread(int First, IReadOnlyList<long> Counts)
     /// <summary>The share of the scored rows that lie at or below the limit.</summary>
     internal const double UsualShare = 0.99;
 
+    // Defects that have slipped in among the good parts. More large errors are a part of what is usual.
+    private const int MostOdd = 3;
+
     private const int StepsPerDoubling = 16;
 
     // Errors from 2^-60 to 2^60 cover all squares of differences that a float can resolve near 1.
@@ -26,11 +29,13 @@ public sealed record ErrorSpread(int First, IReadOnlyList<long> Counts)
         return new(first, [.. Enumerable.Range(first, steps.Keys.Max() - first + 1).Select(step => steps.GetValueOrDefault(step))]);
     }
 
-    /// <summary>The smallest end of a step that <see cref="UsualShare"/> of the rows do not exceed.</summary>
+    /// <summary>The smallest end of a step that <see cref="UsualShare"/> of the rows do not exceed, apart from a few odd ones.</summary>
+    /// <remarks>A row is odd if its error is further above the 90th percentile, as a factor, than that is above the median.</remarks>
     internal double Limit()
     {
-        var left = (long)Math.Ceiling(UsualShare * Counts.Sum());
-        return EndOf(First + Counts.TakeWhile(count => (left -= count) > 0).Count());
+        var rows = Counts.Sum();
+        var odd = (2 * StepAt(0.9 * rows)) - StepAt(0.5 * rows);
+        return EndOf(Math.Min(StepAt(UsualShare * rows), Math.Max(odd, StepAt(rows - MostOdd))));
     }
 
     /// <summary>True if the steps are in range, and hold so many rows.</summary>
@@ -54,5 +59,12 @@ public sealed record ErrorSpread(int First, IReadOnlyList<long> Counts)
         }
 
         return Of(steps);
+    }
+
+    // The step in which the count of rows is reached.
+    private int StepAt(double rows)
+    {
+        var left = (long)Math.Ceiling(rows);
+        return First + Counts.TakeWhile(count => (left -= count) > 0).Count();
     }
 }

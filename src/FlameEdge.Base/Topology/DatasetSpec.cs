@@ -79,6 +79,14 @@ public sealed record DatasetSpec
     /// </summary>
     internal bool ReportsSums { get; init; }
 
+    /// <summary>
+    /// True if a table without a scale of its own reports its sums too. If all learned datasets do, the run takes their pooled scale.
+    /// </summary>
+    internal bool OffersScale { get; init; }
+
+    /// <summary>True to take failed reads for values, as runs do that 0.5.0 or an older release has begun.</summary>
+    internal bool KeepsFailedReads { get; init; }
+
     /// <summary>True to report on the dataset's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }
 
@@ -134,6 +142,7 @@ public sealed record DatasetSpec
             HoldOut = asked.HoldOut,
             IsScored = asked.IsScored,
             ReportsSums = asked.ReportsSums,
+            OffersScale = asked.OffersScale && !Standardize.IsWritten,
             HasFormerRules = asked.HasFormerRules,
             ModelInputs = asked.ModelInputs,
             ModelSample = asked.ModelSample,
@@ -431,6 +440,9 @@ public sealed record StandardizeSpec
     /// <c>none</c>, <c>local</c> (this dataset's own rows), <c>pooled</c> (all rows of <see cref="Pool"/>) or <c>given</c>.
     /// </summary>
     public string Kind { get; init; } = "none";
+
+    /// <summary>True if the word <c>none</c> is written, and is not only the default.</summary>
+    internal bool IsWritten { get; init; }
 
     /// <summary>The sources whose selected rows give the statistics of <c>pooled</c>.</summary>
     public IReadOnlyList<SourceSpec> Pool { get; init; } = [];

@@ -12,6 +12,7 @@ internal static class JobKeys
         "seed",
         "backend",
         "predict",
+        "favorRare",
         "optimizer",
         "robust",
         "privacy",

@@ -68,6 +68,9 @@ public sealed record JobSpec
     /// <summary>What made the job in a program, if it completes the job once the rows are read; otherwise null.</summary>
     internal object? Origin { get; init; }
 
+    /// <summary>True if the model names a rare class at a lower probability than the others.</summary>
+    internal bool FavorsRare { get; init; } = true;
+
     /// <summary>The custom kinds that a role's program must provide.</summary>
     internal IEnumerable<OwnKind> OwnKindsOf(RoleSpec role)
     {

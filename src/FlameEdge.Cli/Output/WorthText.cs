@@ -1,3 +1,4 @@
+using System.Text.Json;
 using FlameEdge.Agent.Running;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
@@ -11,13 +12,16 @@ namespace FlameEdge.Cli.Output;
 internal static class WorthText
 {
     private const int MaxFeatures = 5;
-    private const int MaxThresholds = 3;
+
+    // A class is rare if its rows are fewer than this fraction of the mean rows per class.
+    private const double RareShare = 0.5;
     private const string OnDevices = "Are these known when you predict? If not, remove them from the datasets.";
 
     /// <summary>Writes the lines for a run on this machine.</summary>
     public static void Write(TextWriter output, JobSpec job, JobResult result)
     {
         WriteRareClass(output, result.Rounds is [.., var last] ? last.Matrix : null);
+        WriteWeights(output, job.Rounds.Count == 0 ? null : result.Data?.GetProperty("description"));
         var hasWindows = result.Data?.GetProperty("description").TryGetProperty("window", out _) == true;
         WriteImportance(output, result.Importance, Advice(job, hasWindows));
         foreach (var doubt in result.Doubts ?? [])
@@ -76,7 +80,7 @@ internal static class WorthText
 
     private static void WriteRareClass(TextWriter output, ConfusionMatrix? matrix)
     {
-        if (matrix is null || RareClasses.Of(matrix).MinBy(static one => one.Recall) is not { } rare)
+        if (matrix is null || RareClassesOf(matrix).MinBy(static one => one.Recall) is not { } rare)
         {
             return;
         }
@@ -87,30 +91,32 @@ internal static class WorthText
             $"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "
                 + $"The model finds {rare.Right} of the {rare.Rows} rows of the rare class '{PlainText.Of(rare.Name)}'."
         );
-        var lowered = matrix.Classes.Where(static one => one.Lowered is not null).OrderBy(static one => one.Recall).ToList();
-        foreach (var one in lowered.Take(MaxThresholds))
-        {
-            var score = one.Lowered!; // The list has only classes with such a score.
-            output.WriteLine(
-                $"To find more of '{PlainText.Of(one.Name)}', add --threshold {OptionOf(one.Name, score.Threshold)} to 'model predict'. "
-                    + $"That finds {score.Right} of these {one.Rows} rows instead of {one.Right}, and wrongly marks "
-                    + $"{score.Predicted - score.Right} of the {matrix.Rows - one.Rows} others instead of {one.Predicted - one.Right}."
-            );
-        }
-
-        if (lowered.Count > MaxThresholds)
-        {
-            output.WriteLine(
-                $"Thresholds for {lowered.Count - MaxThresholds} more of the classes are in the result's JSON, under 'lowered'."
-            );
-        }
     }
 
-    private static string OptionOf(string name, double threshold)
+    private static IEnumerable<ClassScore> RareClassesOf(ConfusionMatrix matrix)
     {
-        var plain = PlainText.Of(name);
-        var value = FormattableString.Invariant($"{plain}={threshold}");
-        return ShellWord.Of(plain) == plain ? value : ShellWord.Of(value);
+        var limit = RareShare * matrix.Rows / matrix.Classes.Count(static one => one.Rows > 0);
+        return matrix.Classes.Where(one => one.Rows >= ClassDoubts.MinRows && one.Rows < limit);
+    }
+
+    private static void WriteWeights(TextWriter output, JsonElement? description)
+    {
+        if (description?.TryGetProperty("classWeights", out _) != true)
+        {
+            return;
+        }
+
+        var favored =
+            from one in description
+                .Value.GetProperty("classes")
+                .EnumerateArray()
+                .Zip(description.Value.GetProperty("classWeights").EnumerateArray())
+            where one.Second.GetDouble() > 1
+            select $"'{PlainText.Of(one.First.ToString())}' {one.Second.GetRawText()} times";
+        output.WriteLine(
+            $"The model favors rare classes: it counts the probability of {ShortList.Of(favored, most: 3)}. "
+                + "To name the most probable class, add --set favorRare=false."
+        );
     }
 
     private static void WriteImportance(TextWriter output, IReadOnlyList<FeatureShare>? importance, string? advice)

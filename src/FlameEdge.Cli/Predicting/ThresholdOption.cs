@@ -22,7 +22,7 @@ internal static class ThresholdOption
         values is null or [] ? null
         : predictor.Labels.Count > 0
             ? throw Refusal("the model gives numbers, and not one class for each row; leave the option out, and compare the numbers")
-        : ClassThresholds.Of(predictor.Classes, values.Select(Parse), Refusal);
+        : ClassThresholds.Of(predictor.Classes, predictor.Description.ClassWeights, values.Select(Parse), Refusal);
 
     // The name of a class may contain '=' too.
     private static KeyValuePair<string, double> Parse(string text) =>

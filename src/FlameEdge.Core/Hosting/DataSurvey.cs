@@ -23,7 +23,7 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
 
         // The reports carry sums over the training rows, because a pool's files also contain held-out rows, and telemetry has no files.
         var isPartial = learned.Exists(dataset => dataset.HoldOut > 0 || dataset.Source is null);
-        IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial });
+        IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial || dataset.OffersScale });
         foreach (
             var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id)
                 ? all.Append(scored)

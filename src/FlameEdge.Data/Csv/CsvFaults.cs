@@ -95,16 +95,6 @@ internal static class CsvFaults
             yield return $"{table.Name:shown}:{column.WithoutUnit.Line}: column '{column.Name:shown}' lacks the unit {column.Unit} in "
                 + $"{column.WithoutUnit.Count} of {column.Numbers} numbers; all are read alike.";
         }
-
-        if (FarValue.Of(column.Values) is { } far)
-        {
-            yield return table.Shared.OfFar(far)
-                ?? (DataText)(
-                    $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds "
-                    + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it marks a missing value, write csv: "
-                    + $"{{ missing: [{far.Value}] }}; if the line holds totals, remove it."
-                );
-        }
     }
 
     private static string Cells(int count, CsvTable table) => $"{count} of {table.Count} cells {(count == 1 ? "is" : "are")}";

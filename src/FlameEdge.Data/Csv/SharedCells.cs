@@ -27,26 +27,14 @@ internal sealed class SharedCells(CsvTable table)
                 + $"{columns.Sum(static one => (long)one.Marked.Count)} of their cells count as missing."
         );
 
-    private Dictionary<string, DataText> Far => field ??= Lines(static column => FarValue.Of(column.Values)?.Value.ToString(), FarLine);
-
     /// <summary>The shared warning for a column with cells that are no number; null if few columns have its text.</summary>
     public DataText? OfOdd(NumberColumn column) => Odd.GetValueOrDefault(column.Odd.First);
 
     /// <summary>The shared warning for a column with marks of missing values; null if few columns have its mark.</summary>
     public DataText? OfMarked(NumberColumn column) => Marked.GetValueOrDefault(column.Marked.First);
 
-    /// <summary>The shared warning for a value far from all others of its column; null if few columns have it.</summary>
-    public DataText? OfFar(FarValue far) => Far.GetValueOrDefault(far.Value.ToString());
-
     private static DataText Listed(List<NumberColumn> columns) =>
         $"{columns.Count} columns from '{columns[0].Name:shown}' to '{columns[^1].Name:shown}'";
-
-    private DataText FarLine(List<NumberColumn> columns)
-    {
-        var far = FarValue.Of(columns[0].Values)!; // The columns were chosen because they have such a value.
-        return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: {Listed(columns)} hold {far.Value}, "
-            + $"far from all their other values. If it marks a missing value, write csv: {{ missing: [{far.Value}] }}";
-    }
 
     private Dictionary<string, DataText> Lines(Func<NumberColumn, string?> cellOf, Func<List<NumberColumn>, DataText> lineOf) =>
         table

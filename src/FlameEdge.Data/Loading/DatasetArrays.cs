@@ -11,16 +11,17 @@ namespace FlameEdge.Data.Loading;
 internal static class DatasetArrays
 {
     /// <summary>Makes the dataset of the chosen rows.</summary>
-    /// <param name="labels">The job's measured labels; null for classes.</param>
+    /// <param name="description">Has the scale of measured labels and the weights of classes; null if the job has none.</param>
     public static Dataset Of(
         DatasetSpec dataset,
         RowTable table,
         int[] rows,
         int classCount,
         FeatureStatistics? statistics,
-        IReadOnlyList<DescribedLabel>? labels
+        DataDescription? description
     )
     {
+        var labels = description?.Measured;
         var isOwnTarget = dataset.Predicts == PredictionKind.Input;
         var outputs = isOwnTarget ? table.FeatureCount : classCount;
         var classes = isOwnTarget ? new int[rows.Length] : LabelsOf(table, rows);
@@ -37,11 +38,13 @@ internal static class DatasetArrays
             {
                 Measured = measured,
                 IsOwnTarget = isOwnTarget,
+                ClassWeights = description?.ClassWeights,
             }
             : new(dataset.Id.Value, table.SampleShape, outputs, Features(dataset, table, rows, statistics), classes)
             {
                 Measured = measured,
                 IsOwnTarget = isOwnTarget,
+                ClassWeights = description?.ClassWeights,
             };
     }
 

@@ -104,7 +104,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
     public DescribedRows Load(DatasetSpec dataset, DataDescription description)
     {
-        var chosen = Open(dataset with { HasFormerRules = description.Rules == DataRules.Former }, description);
+        var chosen = Open(By(dataset, description) with { HasFormerRules = description.Rules == DataRules.Former }, description);
         var report = chosen.Table.Report(chosen.Rows);
         List<string> leftOut = [];
         var rows = Make(dataset, chosen, description, leftOut);
@@ -153,7 +153,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     {
         var table = HeldRows.Of(held);
         var figures = KindOf(dataset, description) is "pooled" or "given" ? DescribedFigures.Of(description) : null;
-        return Cut(dataset, table, description.Measured, figures);
+        return Cut(dataset, table, description, figures);
     }
 
     /// <summary>Loads a dataset from a table in memory, by a common description if there is one.</summary>
@@ -161,7 +161,10 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     internal DescribedRows Load(DatasetSpec dataset, RowTable table, DataDescription? description)
     {
         List<string> leftOut = [];
-        return new(description is null ? Cut(dataset, table) : Make(dataset, ChosenRows.Of(dataset, table), description, leftOut), leftOut);
+        return new(
+            description is null ? Cut(dataset, table) : Make(dataset, ChosenRows.Of(By(dataset, description), table), description, leftOut),
+            leftOut
+        );
     }
 
     /// <summary>Runs <paramref name="read"/> on the thread pool. Rows that a program's code fetches are awaited first.</summary>
@@ -213,6 +216,16 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         return RowsWithCopies.Choose(dataset, table);
     }
 
+    // Only a run with a description can know that it has begun with the search for failed reads.
+    private static DatasetSpec By(DatasetSpec dataset, DataDescription? description) =>
+        dataset with
+        {
+            KeepsFailedReads = description is not { SkipsFailedReads: true },
+        };
+
+    private static FeatureStatistics? ForRows(FeatureStatistics? figures, RowTable table, int[] rows, DataDescription? description) =>
+        figures is not null && description is { SkipsFailedReads: true } ? figures with { Failed = FailedCells.In(table, rows) } : figures;
+
     private static SourceSpec ReadFor(DatasetSpec dataset, SourceSpec source) =>
         dataset.IsSolved ? source with { MaxPixelBytes = 0 } : source;
 
@@ -229,34 +242,31 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         var statistics = KindOf(dataset, description) switch
         {
             "none" => null,
-            "local" => FeatureStatistics.Of([(table, chosen.Learned == chosen.Rows ? rows : chosen.Learned)]),
+            "local" => FeatureStatistics.Of([(table, chosen.Learned == chosen.Rows ? rows : chosen.Learned)], description.SkipsFailedReads),
             "pooled" or "given" => DescribedFigures.Of(description) ?? DescribedFigures.Of(Complete(dataset, description)),
             _ => throw NoStandardization(dataset),
         };
-        return DatasetArrays.Of(dataset, table, rows, classCount, statistics, description.Measured);
+        statistics = ForRows(statistics, table, [.. chosen.Learned, .. chosen.Held], description);
+        return DatasetArrays.Of(dataset, table, rows, classCount, statistics, description);
     }
 
     private static string KindOf(DatasetSpec dataset, DataDescription description) =>
         description.KeepsScaleFor(dataset.Standardize.Kind) ? "given" : dataset.Standardize.Kind;
 
-    private Dataset Cut(
-        DatasetSpec dataset,
-        RowTable table,
-        IReadOnlyList<DescribedLabel>? labels = null,
-        FeatureStatistics? figures = null
-    )
+    private Dataset Cut(DatasetSpec dataset, RowTable table, DataDescription? description = null, FeatureStatistics? figures = null)
     {
+        dataset = By(dataset, description);
         var chosen = ChosenRows.Of(dataset, table);
         table = chosen.Floored(dataset.Floor, table);
-        figures ??= StatisticsOf(dataset, table, chosen.Learned);
-        return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, figures, labels);
+        figures = ForRows(figures ?? StatisticsOf(dataset, table, chosen.Learned), table, [.. chosen.Learned, .. chosen.Held], description);
+        return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, figures, description);
     }
 
     private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) =>
         dataset.Standardize.Kind switch
         {
             "none" => null,
-            "local" => FeatureStatistics.Of([(table, rows)]),
+            "local" => FeatureStatistics.Of([(table, rows)], !dataset.KeepsFailedReads),
             "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
             "given" => Given(dataset, table.ScaleCount),
             _ => throw NoStandardization(dataset),
@@ -357,7 +367,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             select (new ChosenRows(table, rows, rows, []).Floored(dataset.Floor, view), rows),
         ];
         return pool.Length > 0
-            ? FeatureStatistics.Of(pool)
+            ? FeatureStatistics.Of(pool, description is { SkipsFailedReads: true })
             : throw SmallClasses.Refusal(dataset, "takes its scale from too few rows", "Select more rows for 'standardize'");
     }
 

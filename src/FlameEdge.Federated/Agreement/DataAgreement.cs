@@ -39,6 +39,7 @@ internal sealed partial class DataAgreement(
     private GroupReports? _group;
     private DescriptionRequest? _request;
     private SourceReport? _own;
+    private bool _knowsScales;
 
     /// <summary>The worker's channels, as its role uses them.</summary>
     public IReadOnlyDictionary<ChannelName, IChannel> Channels => _agreed;
@@ -92,7 +93,8 @@ internal sealed partial class DataAgreement(
         var upper = ChannelOf(FunctionTags.Fetch);
         var lower = ChannelOf(FunctionTags.Distribute);
         var equals = ChannelOf(FunctionTags.RingAllReduce) ?? ChannelOf(FunctionTags.Exchange);
-        if (!DataOpenness.MayBeOpen(plan) || (upper ?? lower ?? equals) is null)
+        _knowsScales = await _store.KnowsScalesAsync(cancellationToken);
+        if (!(DataOpenness.MayBeOpen(plan) || (_knowsScales && DefaultScale.IsOffered(Job))) || (upper ?? lower ?? equals) is null)
         {
             await DescribeAloneAsync(cancellationToken);
         }
@@ -155,7 +157,8 @@ internal sealed partial class DataAgreement(
     // It is possible that no agent has all files of a pool, so each agent reports the sums of its own files.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
-        var found = await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken);
+        var asked = dataset with { ReportsSums = !dataset.IsScored && !IsSecret, OffersScale = dataset.OffersScale && _knowsScales };
+        var found = await BothRules.SurveyAsync(datasets, asked, cancellationToken);
         WarnOnce((found?.By(DataRules.Current).Report.FloorNotes ?? []).Select(note => $"{dataset.Id} on {worker.RunsOn}: {note}."));
         return found?.With(report => CanoeClasses.AddTo(report, Job));
     }
@@ -170,9 +173,11 @@ internal sealed partial class DataAgreement(
             var followsFile = await FollowsFileAsync(cancellationToken);
             var rules = await _store.RulesAsync(cancellationToken);
             var merged = BothRules.Merge([(followsFile ? report : report.With(OwnNames.Restore)).With(LabelMerge.WithoutSums)], rules);
-            var own = DescribedFigures.Without(merged.Description);
+            var own = DescribedFigures.Without(merged.Description) with { SkipsFailedReads = _knowsScales };
+
+            // One worker's rows do not show which classes are rare.
             Description = followsFile
-                ? await ContinueAsync(own, [report], cancellationToken)
+                ? await ContinueAsync(own, [report.With(static one => one with { IsScored = true })], cancellationToken)
                 : await CompleteAsync(OwnNames.Withhold(own, report.By(rules).Report), cancellationToken);
         }
     }
@@ -228,7 +233,12 @@ internal sealed partial class DataAgreement(
         Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], cancellationToken));
         if (
             Description is null
-            && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true } || (IsSecret && await FollowsFileAsync(cancellationToken)))
+            && (
+                !IsOpen(report)
+                || Job.Training.PredictsNumbers
+                || Job.Model is { IsTrees: true }
+                || (IsSecret && await FollowsFileAsync(cancellationToken))
+            )
         )
         {
             // Without a description, files would be read by the former rules, which know no measured labels, trees or model files.
@@ -368,11 +378,11 @@ internal sealed partial class DataAgreement(
 
     // The report that this worker must send; null if its own settings leave nothing open.
     private async Task<SourceReport?> OpenReportAsync(CancellationToken cancellationToken) =>
-        worker.Dataset is { } id
-        && await SurveyAsync(id, cancellationToken) is { } found
-        && DataOpenness.IsOpen(Job, Job.Datasets[id], found.Report)
+        await SurveyAsync(worker.Dataset, cancellationToken) is { } found && (IsOpen(found) || DefaultScale.IsOffered(found.Report))
             ? found.With(report => report with { Source = $"{report.Source} on {worker.RunsOn}" })
             : null;
+
+    private bool IsOpen(SourceReport own) => worker.Dataset is { } id && DataOpenness.IsOpen(Job, Job.Datasets[id], own.Report);
 
     private void Adopt(DataAnswer? answer)
     {

@@ -17,14 +17,21 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     private const string Rules = "rules";
 
     // Versions up to 3bb77835 stored only the number of the rules, and ignored the description in a model file.
-    private static readonly byte[] s_firstStart = Encoding.ASCII.GetBytes($"[{DataRules.Current},\"model-files\"]");
+    private const string ModelFiles = "\"model-files\"";
+
+    // Versions up to 0.5.0 knew neither failed reads nor a default scale.
+    private const string Scales = "\"scales\"";
+
+    private static readonly byte[] s_firstStart = Encoding.ASCII.GetBytes($"[{DataRules.Current},{ModelFiles},{Scales}]");
 
     /// <summary>The state change that records the current rules. A worker commits it at its first start in a run.</summary>
     public static StateChange FirstStartOf(string worker) => new(Rules, worker, s_firstStart);
 
     /// <summary>True if the worker began its run with a version that reads the description in a model file.</summary>
-    public async Task<bool> ReadsFilesAsync(CancellationToken cancellationToken) =>
-        (await state.ReadAsync(Rules, key, cancellationToken)).AsSpan().SequenceEqual(s_firstStart);
+    public Task<bool> ReadsFilesAsync(CancellationToken cancellationToken) => BeganWithAsync(ModelFiles, cancellationToken);
+
+    /// <summary>True if the worker began its run with a version that skips failed reads and offers a <see cref="DefaultScale"/>.</summary>
+    public Task<bool> KnowsScalesAsync(CancellationToken cancellationToken) => BeganWithAsync(Scales, cancellationToken);
 
     /// <summary>The <see cref="DataRules"/> that the worker began its run with.</summary>
     public async Task<int> RulesAsync(CancellationToken cancellationToken) =>
@@ -46,4 +53,7 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     /// <summary>Reads a stored description.</summary>
     /// <exception cref="Diagnostics.PayloadException">The document is broken.</exception>
     public static DataDescription Parse(byte[] description) => DescriptionText.ReadDescription(description);
+
+    private async Task<bool> BeganWithAsync(string mark, CancellationToken cancellationToken) =>
+        Encoding.ASCII.GetString(await state.ReadAsync(Rules, key, cancellationToken) ?? []).Contains(mark, StringComparison.Ordinal);
 }

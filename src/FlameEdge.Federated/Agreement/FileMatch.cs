@@ -74,7 +74,12 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         var asked = file.IsPredictor && present.Standardize == "given" ? present with { Standardize = "pooled" } : present;
         var scale = new FileScale(file with { IsPredictor = false }, asked);
         var scored = scale.AddTo(WithInputs(WithOutputs()));
-        return scored with { Measured = file.IsPredictor ? Known.Measured : scored.Measured, Unlearned = Known.Unlearned };
+        return scored with
+        {
+            Measured = file.IsPredictor ? Known.Measured : scored.Measured,
+            Unlearned = Known.Unlearned,
+            ClassWeights = Known.Classes.SequenceEqual(scored.Classes, StringComparer.Ordinal) ? Known.ClassWeights : null,
+        };
     }
 
     // If a column of the model is absent, a further one may be that column under a new name.

@@ -27,7 +27,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
                 .Select(_reports.GetValueOrDefault)
-                .OfType<SourceReport>(),
+                .OfType<SourceReport>()
+                .Select(report => HasSettledMember ? report.With(DefaultScale.Withdraw) : report),
         ];
 
     /// <summary>
@@ -39,6 +40,9 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
 
     private RoundSpec Rounds => plan.Job.Rounds;
+
+    // Such a member asks for no description, so it would not scale its rows.
+    private bool HasSettledMember { get; set; }
 
     private IEnumerable<WorkerPlan> Cohort =>
         plan.Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole)
@@ -60,6 +64,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             Take(await channel.NextAsync(left, cancellationToken));
         }
 
+        HasSettledMember = _present.Values.Any(static peer => peer.Card.Data != PeerCard.Open);
         Missed = Cohort.Select(worker => worker.Id).Where(worker => !_present.ContainsKey(worker)).ToHashSet();
     }
 

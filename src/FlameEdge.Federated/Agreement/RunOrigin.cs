@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Modules;
@@ -24,6 +25,12 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     /// <summary>True if the job starts from a model file that describes its rows, or only scores one that lists its classes.</summary>
     public bool HasFile => _file.Value is not null || _outputs.Value is not null;
 
+    // Canoe sites and solved layers treat all classes as equally likely, and own code may. The counts of a secret job stay out of its model.
+    private bool FavorsRare =>
+        job is { FavorsRare: true, Model: { IsSolved: false, HasOwnLoop: false }, Training.OwnLoss: null }
+        && !HeldScores.IsSecret(job)
+        && !job.Graph.Roles.Any(static role => role.Program == Programs.Site);
+
     /// <summary>The description to learn by. Its doubts name what the first model does not know.</summary>
     /// <param name="present">The merged reports.</param>
     /// <param name="complete">Adds the mean and deviation that the datasets ask for.</param>
@@ -34,7 +41,27 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     )
     {
         DataReport[] reports = [.. sources.Select(static source => source.Report)];
+        var description = await ContinueAsync(DefaultScale.Choose(present, reports, start?.Description), reports, complete);
+        return job.Rounds.Count == 0
+            ? description
+            : description with
+            {
+                ClassWeights = FavorsRare ? ClassWeights.Of(description, reports) : null,
+            };
+    }
 
+    /// <summary>The description with the columns, scale and classes of the job's model file, as far as they cover the data.</summary>
+    public DataDescription ByFile(DataDescription present, IReadOnlyList<DataReport> reports) =>
+        _file.Value is not { } file ? ByOutputs(present, reports)
+        : job.Rounds.Count == 0 ? new FileMatch(file, present, reports).DescribeScored()
+        : new FileMatch(file, present, reports).Describe(job.Model is { RenewsLastLayer: true });
+
+    private async Task<DataDescription> ContinueAsync(
+        DataDescription present,
+        DataReport[] reports,
+        Func<DataDescription, Task<DataDescription>> complete
+    )
+    {
         // The file's scale needs no sums of the rows, which gateways may keep secret.
         var described = ByFile(present, reports) is { KeepsScale: true } kept
             ? kept
@@ -56,12 +83,6 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
             }
             : known.ReadLike(present);
     }
-
-    /// <summary>The description with the columns, scale and classes of the job's model file, as far as they cover the data.</summary>
-    public DataDescription ByFile(DataDescription present, IReadOnlyList<DataReport> reports) =>
-        _file.Value is not { } file ? ByOutputs(present, reports)
-        : job.Rounds.Count == 0 ? new FileMatch(file, present, reports).DescribeScored()
-        : new FileMatch(file, present, reports).Describe(job.Model is { RenewsLastLayer: true });
 
     // Classes with other names than the file's keep their order.
     private DataDescription ByOutputs(DataDescription present, IReadOnlyList<DataReport> reports)

@@ -26,11 +26,7 @@ internal static class ClassDoubts
 
     /// <summary>Names the classes that the model never finds; null if there is none.</summary>
     public static string? NeverFound(ConfusionMatrix matrix) =>
-        Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= MinRows, Right: 0, Lowered: null }));
-
-    /// <summary>Names the classes that the model finds only with a lower threshold; null if there is none.</summary>
-    public static string? FoundByThreshold(ConfusionMatrix matrix) =>
-        Listed("without a threshold, the model never finds", matrix.Classes.Where(static one => one is { Right: 0, Lowered: not null }));
+        Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= MinRows, Right: 0 }));
 
     /// <summary>Warns if the model misses most rows of the classes that no table shows; else null.</summary>
     public static string? MissesPooled(ConfusionMatrix matrix) =>
@@ -55,9 +51,7 @@ internal static class ClassDoubts
     public static string? Guessing(ConfusionMatrix matrix, bool mayBeSamples)
     {
         double[] recalls = [.. matrix.Classes.Select(static one => one.Recall).OfType<double>()];
-
-        // A model that finds a class with a threshold has learned something, although the most probable class does not show it.
-        if (recalls.Length < 2 || matrix.Classes.Any(static one => one.Lowered is not null))
+        if (recalls.Length < 2)
         {
             return null;
         }

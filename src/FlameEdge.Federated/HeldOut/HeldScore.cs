@@ -29,9 +29,6 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// </summary>
     public IReadOnlyList<NumberSums>? Numbers { get; init; }
 
-    /// <summary>The values of <see cref="ThresholdCounts"/>. Null unless all workers have sent them.</summary>
-    public IReadOnlyList<long>? Thresholds { get; init; }
-
     /// <summary>All numbers of own loops, by name. Only they are valid then. Null if an engine has scored.</summary>
     public IReadOnlyDictionary<string, NamedSum>? Named { get; init; }
 
@@ -53,7 +50,6 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
         new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix)
         {
             Numbers = score.Sums,
-            Thresholds = score.Thresholds?.Values,
         };
 
     /// <summary>The answer in round 0 of a worker that has no rows to score.</summary>
@@ -70,8 +66,6 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
         ) // The class counts are equal, so either both scores have a matrix or neither has.
         {
             NonFiniteRows = NonFiniteRows + other.NonFiniteRows,
-            Thresholds =
-                Thresholds?.Count == other.Thresholds?.Count ? Thresholds?.Zip(other.Thresholds!, static (a, b) => a + b).ToList() : null,
             Numbers = Numbers?.Count == other.Numbers?.Count ? Numbers?.Zip(other.Numbers!, static (a, b) => a.Plus(b)).ToList() : [],
         };
 
@@ -91,7 +85,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// <summary>True for a message with a score.</summary>
     public static bool IsIn(Message message) => DataMessage.HeadOf(message)?.Step == Step;
 
-    /// <summary>The score in a message. Counts at thresholds that do not fit its rows are left out, as the rest is still of use.</summary>
+    /// <summary>The score in a message.</summary>
     /// <exception cref="PayloadException">The message holds no valid score.</exception>
     public static HeldScore Read(Message message)
     {
@@ -109,10 +103,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                     score.Numbers is null
                     || (score.Numbers.Count <= LabelSpec.MaxCount && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
                 )
-                ? score with
-                {
-                    Thresholds = ThresholdCounts.Of(score.Thresholds, score.Matrix)?.Values,
-                }
+                ? score
                 : throw new PayloadException("the score is too large, or its counts are invalid");
         }
         catch (JsonException error)

@@ -10,9 +10,6 @@ internal static class ModelDoubts
 {
     // On fewer rows an accuracy of 0.9 is uncertain by more than 0.1, at a confidence of 95 %.
     private const int MinRows = 30;
-
-    // Of fewer pictures the limit is the largest error, so one odd picture decides it.
-    private const int MinForLimit = 100;
     private const string OnlyOnDevices =
         "the model has no score, because gateways send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
 
@@ -131,14 +128,7 @@ internal static class ModelDoubts
             .. NumberSummary.Doubts(numbers is null or [{ Limit: not null }] ? [] : numbers),
             Unexplained(numbers ?? []),
         ];
-        if (numbers is [{ IsOfPatches: true, Rows: < MinForLimit and var pictures }])
-        {
-            doubts.Add(
-                $"the limit is unsafe, because only {pictures} {(pictures == 1 ? "picture sets" : "pictures set")} it, so the model may "
-                    + $"miss defects or mark good parts: hold out at least {MinForLimit} good parts, such as 20 % of {5 * MinForLimit}"
-            );
-        }
-        else if (rows < MinRows)
+        if (rows < MinRows)
         {
             doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
         }
@@ -149,12 +139,7 @@ internal static class ModelDoubts
 
         if (matrix is not null)
         {
-            doubts.AddRange(
-                ClassDoubts.NeverFound(matrix),
-                ClassDoubts.MissesPooled(matrix),
-                ClassDoubts.FoundByThreshold(matrix),
-                ClassDoubts.Guessing(matrix, mayBeSamples)
-            );
+            doubts.AddRange(ClassDoubts.NeverFound(matrix), ClassDoubts.MissesPooled(matrix), ClassDoubts.Guessing(matrix, mayBeSamples));
         }
 
         return [.. doubts.OfType<string>()];

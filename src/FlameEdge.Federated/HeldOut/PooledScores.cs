@@ -38,11 +38,7 @@ internal static class PooledScores
 
         // An empty table can still be added to those of other workers.
         var table = large.Count > 0 ? trainer.Evaluate(large, cancellationToken) : null;
-        return score with
-        {
-            Matrix = table?.Matrix ?? new ClassCounter(classes.Count).ToMatrix(),
-            Thresholds = table?.Thresholds ?? (score.Thresholds is null ? null : ThresholdCounts.For(classes.Count)),
-        };
+        return score with { Matrix = table?.Matrix ?? new ClassCounter(classes.Count).ToMatrix() };
     }
 
     private static NumberSums WithoutSmallBins(NumberSums sums, RowFloor floor) =>

@@ -8,7 +8,7 @@ internal interface IMediaClassifier
     /// <summary>False for a network of pixels or raw samples, which has no class for a stored row.</summary>
     bool TakesRows => true;
 
-    /// <summary>The most probable class and its probability; null if the model has no answer.</summary>
+    /// <summary>The named class and its probability; null if the model has no answer.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot take this message.</exception>
     (string Class, double Confidence)? Classify(MediaMessage media);
 }

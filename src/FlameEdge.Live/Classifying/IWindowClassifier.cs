@@ -15,7 +15,10 @@ internal interface IWindowClassifier : IDisposable
         // Most models have their own scale.
     }
 
-    /// <summary>The most probable class and its probability; null if the window lacks a value that has no substitute.</summary>
+    /// <summary>How many times the probability of a class counts when the model names a class. It is above 1 for a rare one.</summary>
+    double WeightOf(string name) => 1;
+
+    /// <summary>The named class and its probability; null if the window lacks a value that has no substitute.</summary>
     (string Class, double Confidence)? Classify(ReadOnlySpan<float> window);
 }
 

@@ -126,7 +126,7 @@ internal sealed class ClassWatch
         named = named is { } given ? Renamed(given) : null;
 
         // A guess of a neighbour's model raises no alarm until that model has been right at this site.
-        Show(named, named is { IsGuess: false } known && known.Confidence > model.SureAbove ? known.Class : null);
+        Show(named, named is { IsGuess: false } known && model.IsSure(known) ? known.Class : null);
         if (Class is { } name && Find(name) is null && _terms.AlarmClasses.Contains(name))
         {
             _faults.Add(new(name) { State = new(_terms.RaiseAfter, _terms.ClearAfter) });

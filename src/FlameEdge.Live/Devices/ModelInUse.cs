@@ -14,15 +14,13 @@ internal sealed class ModelInUse
     // Guards the model itself, which classifies pictures outside the monitor's lock.
     private readonly Lock _using = new();
     private IWindowClassifier? _classifier;
+    private double _sureAbove = Certainty.Unjudged;
 
     /// <summary>The classes that the model knows; empty without a model.</summary>
     public IReadOnlyList<string> Classes => _classifier?.Classes ?? [];
 
     /// <summary>The predictor of measured values; null without a model.</summary>
     public NumbersInUse? Numbers { get; private set; }
-
-    /// <summary>The model's class counts only above this confidence.</summary>
-    public double SureAbove { get; private set; } = Certainty.Unjudged;
 
     /// <summary>True if the model has not been scored on all held-out rows.</summary>
     public bool IsUnjudged { get; set; }
@@ -37,6 +35,9 @@ internal sealed class ModelInUse
     /// <summary>True if a live site has lost all that it knew of a class.</summary>
     public bool HasLost(string name) => _classifier is LearnerClassifier learner && !learner.MayName(name);
 
+    /// <summary>True if the model is sure enough for its class to count.</summary>
+    public bool IsSure(NamedClass named) => SurenessOf(named) > _sureAbove;
+
     /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)
     {
@@ -46,7 +47,7 @@ internal sealed class ModelInUse
             _classifier = model;
         }
 
-        SureAbove = Certainty.Unjudged;
+        _sureAbove = Certainty.Unjudged;
         IsUnjudged = model is not null;
         Numbers = model is null ? null : new(model as INumberModel);
     }
@@ -61,11 +62,11 @@ internal sealed class ModelInUse
         {
             if (ClassOf(row.Values) is { } named)
             {
-                answers.Add((named.Class == row.Class, named.Confidence));
+                answers.Add((named.Class == row.Class, SurenessOf(named)));
             }
         }
 
-        SureAbove = Certainty.Of(answers);
+        _sureAbove = Certainty.Of(answers);
         IsUnjudged = false;
     }
 
@@ -103,4 +104,10 @@ internal sealed class ModelInUse
             return (null, error.Message);
         }
     }
+
+    // A rare class is named at a low probability, so its odds count as often as they did when it was named.
+    private double SurenessOf(NamedClass named) =>
+        _classifier?.WeightOf(named.Class) is > 1 and var weight
+            ? weight * named.Confidence / ((weight * named.Confidence) + 1 - named.Confidence)
+            : named.Confidence;
 }

@@ -17,6 +17,9 @@ internal sealed class RenamingClassifier(IWindowClassifier model, MonitorRules t
     public static IWindowClassifier Of(IWindowClassifier model, MonitorRules terms) =>
         model is INumberModel ? model : new RenamingClassifier(model, terms);
 
+    public double WeightOf(string name) =>
+        model.Classes.Where(own => terms.NameOf(own) == name).Select(model.WeightOf).DefaultIfEmpty(1).Max();
+
     public void ScaleBy(IReadOnlyList<float[]> windows) => model.ScaleBy(windows);
 
     public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => Renamed(model.Classify(window));

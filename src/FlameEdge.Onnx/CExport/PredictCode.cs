@@ -1,4 +1,6 @@
+using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.Predicting;
 using static System.FormattableString;
 
 namespace FlameEdge.Onnx.CExport;
@@ -12,9 +14,7 @@ internal static class PredictCode
     {
         var isOfClasses = model.Description.Measured is null;
         var scores = isOfClasses ? Probabilities(model) : WriteUnits(source, model);
-        string[] result = isOfClasses
-            ? ["int best = 0;", $"{Each} if (scores[k] > scores[best]) best = k;", "return best;"]
-            : ["return 0;"];
+        string[] result = isOfClasses ? ["int best = 0;", WriteChoice(source, model), "return best;"] : ["return 0;"];
         source.Function("int $_none(float *scores)", [$"{Each} scores[k] = NAN;", "return -1;"]);
         source.MarkEntry();
         source.Function(
@@ -32,8 +32,20 @@ internal static class PredictCode
         source.Reserve(2200, 160);
     }
 
+    private static string WriteChoice(CSource source, ExportedModel model)
+    {
+        if (model.Description.ClassWeights is not { } weights)
+        {
+            return $"{Each} if (scores[k] > scores[best]) best = k;";
+        }
+
+        source.Code("/* The probability of a rare class counts several times when the class is chosen. */");
+        source.Floats("class_weights", model.Outputs.Select((_, index) => ClassWeights.At(weights, index)));
+        return $"{Each} if (scores[k] * $_class_weights[k] > scores[best] * $_class_weights[best]) best = k;";
+    }
+
     private static string[] Probabilities(ExportedModel model) =>
-        model.Graph.Node[^1].OpType switch
+        model.Graph.Node.LastOrDefault(static node => node.Output.Contains(PredictorGraph.Probabilities))?.OpType switch
         {
             "Softmax" =>
             [
@@ -45,6 +57,7 @@ internal static class PredictCode
             ],
             "Sigmoid" => [$"{Each} scores[k] = 1.0f / (1.0f + expf(-scores[k]));"],
             "Clip" => [$"{Each} scores[k] = scores[k] < 0.0f ? 0.0f : scores[k] > 1.0f ? 1.0f : scores[k];"],
+            null => throw model.Damaged("it gives no probabilities"),
             var other => throw model.Unsupported($"the operator {other}"),
         };
 

@@ -118,6 +118,8 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
     }
 
+    public double WeightOf(string name) => _predictor.WeightOf(name);
+
     public void ScaleBy(IReadOnlyList<float[]> windows) =>
         _predictor.StandardizeBy([new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], [])]);
 

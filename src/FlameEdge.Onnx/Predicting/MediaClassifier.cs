@@ -3,6 +3,7 @@ using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry.Media;
 using FlameEdge.Topology;
@@ -90,6 +91,8 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
     }
 
     /// <inheritdoc/>
+    public double WeightOf(string name) => _predictor.WeightOf(name);
+
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) == 0)
@@ -162,8 +165,8 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
         {
             foreach (var row in ProbabilitiesOf(part).Chunk(Classes.Count).Where(static row => !row.Any(float.IsNaN)))
             {
-                var best = TensorPrimitives.IndexOfMax<float>(row);
-                votes[best] += row[best];
+                var best = ClassWeights.Choose(Description.ClassWeights, row);
+                votes[best] += row[best] * ClassWeights.At(Description.ClassWeights, best);
                 for (var label = 0; label < row.Length; label++)
                 {
                     sums[label] += row[label];

@@ -229,12 +229,16 @@ public sealed class Predictor : IDisposable
         }
     }
 
-    /// <summary>The most probable class of a row.</summary>
+    /// <summary>The class that the model names for a row.</summary>
     internal Prediction PredictionOf(ReadOnlySpan<float> probabilities)
     {
-        var best = Scoring.ArgMax(probabilities);
+        var best = ClassWeights.Choose(Description.ClassWeights, probabilities);
         return float.IsNaN(probabilities[best]) ? new(-1, "", 0) : new(best, Classes[best], probabilities[best]);
     }
+
+    /// <summary>How many times the probability of a class counts when a class is named.</summary>
+    internal float WeightOf(string name) =>
+        Description.ClassWeights?.Where((_, index) => Classes.ElementAtOrDefault(index) == name).FirstOrDefault(1) ?? 1;
 
     private float[] Run(MeasuredRows rows) => Run(rows, _output, out _);
 

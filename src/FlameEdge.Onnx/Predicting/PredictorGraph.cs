@@ -18,7 +18,10 @@ internal sealed class PredictorGraph
     public const string MlDomain = "ai.onnx.ml";
 
     private const int TextOpset = 2;
-    private const string Probabilities = "probabilities";
+    private const string ClassIndex = "class_index";
+
+    /// <summary>The output with the probability of each class.</summary>
+    public const string Probabilities = "probabilities";
 
     /// <summary>The output of the network itself.</summary>
     public const string Logits = "logits";
@@ -50,7 +53,10 @@ internal sealed class PredictorGraph
         _graph = new GraphProto { Name = network.Graph.Name };
         _writer = new GraphWriter(_graph);
         _names[_logits] = _writer.Fresh(GivesMap ? PatchNetwork.Map : Logits);
-        string[] outputs = description.PredictsInput ? [Error, Unusual] : [description.Measured is null ? Probabilities : Values];
+        string[] outputs =
+            description.PredictsInput ? [Error, Unusual]
+            : description.Measured is null ? [Probabilities, ClassIndex]
+            : [Values];
         Array.ForEach(outputs, output => _writer.Fresh(output));
     }
 
@@ -97,6 +103,7 @@ internal sealed class PredictorGraph
         else
         {
             AppendProbabilities(loss);
+            AppendClassIndex();
         }
 
         return ToModel();
@@ -199,6 +206,21 @@ internal sealed class PredictorGraph
         {
             _graph.Output.Add(GraphWriter.ValueInfo(output, DataType.Float, [Preparation.Rows, "classes"]));
         }
+    }
+
+    private void AppendClassIndex()
+    {
+        var weighted = _writer.Existing(Probabilities);
+        if (_description.ClassWeights is { } weights)
+        {
+            weighted *= _writer.Tensor(
+                [_description.Count],
+                [.. Enumerable.Range(0, _description.Count).Select(index => ClassWeights.At(weights, index))]
+            );
+        }
+
+        _writer.Op("ArgMax", [weighted], Attributes.Of("axis", 1L), Attributes.Of("keepdims", 1L));
+        Name(ClassIndex, DataType.Int64, 1);
     }
 
     // An image network may need a flat row reshaped into rows and columns.

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
 
 namespace FlameEdge.Predicting;
 
@@ -6,20 +7,24 @@ namespace FlameEdge.Predicting;
 internal sealed class ClassThresholds
 {
     private readonly IReadOnlyList<string> _classes;
+    private readonly IReadOnlyList<float>? _weights;
 
     // 0 for a class without a threshold. Models give float32, so a probability that is printed as 0.1 reaches the threshold 0.1.
     private readonly float[] _least;
 
-    private ClassThresholds(IReadOnlyList<string> classes, float[] least)
+    private ClassThresholds(IReadOnlyList<string> classes, IReadOnlyList<float>? weights, float[] least)
     {
         _classes = classes;
+        _weights = weights;
         _least = least;
     }
 
     /// <summary>Checks the thresholds against a model's classes.</summary>
+    /// <param name="weights">The model's own, which choose among the classes without a threshold.</param>
     /// <param name="refusal">Makes the exception for a problem.</param>
     public static ClassThresholds Of(
         IReadOnlyList<string> classes,
+        IReadOnlyList<float>? weights,
         IEnumerable<KeyValuePair<string, double>> thresholds,
         Func<string, Exception> refusal
     )
@@ -43,12 +48,12 @@ internal sealed class ClassThresholds
             least[index] = least[index] == 0 ? (float)probability : throw refusal($"'{Excerpt.Of(name)}' has two thresholds; keep one");
         }
 
-        return new(classes, least);
+        return new(classes, weights, least);
     }
 
     /// <summary>
-    /// The class that is the largest multiple of its threshold, among those that reach it. Without one, the most probable class that has no
-    /// threshold. If all have one, the class that comes closest to it.
+    /// The class that is the largest multiple of its threshold, among those that reach it. Without one, the model's choice among the classes
+    /// without a threshold. If all have one, the class that comes closest to it.
     /// </summary>
     public Onnx.Predicting.Prediction Choose(ReadOnlySpan<float> probabilities)
     {
@@ -63,7 +68,8 @@ internal sealed class ClassThresholds
 
             if (_least[index] == 0)
             {
-                free = free < 0 || probabilities[index] > probabilities[free] ? index : free;
+                var weighted = probabilities[index] * ClassWeights.At(_weights, index);
+                free = free < 0 || weighted > probabilities[free] * ClassWeights.At(_weights, free) ? index : free;
             }
             else if (closest < 0 || (double)probabilities[index] / _least[index] > (double)probabilities[closest] / _least[closest])
             {

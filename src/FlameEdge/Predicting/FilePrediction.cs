@@ -13,7 +13,7 @@ namespace FlameEdge.Predicting;
 /// <summary>
 /// Predicts classes or measured values for the rows of a file, in batches. The totals for the file are available after all rows are read.
 /// </summary>
-/// <param name="thresholds">They choose the classes; null for the most probable ones.</param>
+/// <param name="thresholds">They choose the classes; null to let the model choose.</param>
 internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, ClassThresholds? thresholds = null)
 {
     // A batch of this size keeps the runtime busy. A row of ten columns takes about 100 bytes.
@@ -42,7 +42,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     private readonly int[] _history = ChangeFeatures.PlacesOf(predictor.Description);
 
     private readonly FileVotes? _votes =
-        predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null ? new(file, predictor.Classes, thresholds) : null;
+        predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null
+            ? new(file, predictor.Classes, predictor.Description.ClassWeights, thresholds)
+            : null;
 
     public IMeasuredRows File => file;
 

@@ -5,10 +5,16 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Predicting;
 
 /// <summary>Gives each recording one class: the one with the largest sum of confidence over its windows.</summary>
+/// <param name="weights">The confidence in a rare class counts so many times.</param>
 /// <param name="thresholds">
 /// If given, they choose by the mean probabilities. A window that a low threshold marks has little confidence, and would lose each vote.
 /// </param>
-internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classes, ClassThresholds? thresholds)
+internal sealed class FileVotes(
+    IMeasuredRows file,
+    IReadOnlyList<string> classes,
+    IReadOnlyList<float>? weights,
+    ClassThresholds? thresholds
+)
 {
     private readonly ClassCounter _score = new(classes.Count);
     private bool _hasScored;
@@ -64,7 +70,7 @@ internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classe
         var sums = new double[classes.Count];
         foreach (var found in windows.Select(static window => window.Prediction))
         {
-            sums[found.Index] += found.Confidence;
+            sums[found.Index] += found.Confidence * ClassWeights.At(weights, found.Index);
         }
 
         var best = sums.Index().MaxBy(static sum => sum.Item);

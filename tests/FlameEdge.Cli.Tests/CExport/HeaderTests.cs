@@ -14,6 +14,20 @@ public sealed class HeaderTests : Tool
     private static readonly float[] s_odd = [float.NaN, float.PositiveInfinity, float.NegativeInfinity, float.MaxValue, float.Epsilon, 0];
 
     [Fact]
+    public async Task A_header_favors_the_rare_classes_of_its_predictor()
+    {
+        using var bench = new HeaderBench(Untrained(Folder, Press with { ClassWeights = [1, 1, 4] }, new() { Kind = "softmax" }));
+        float[] rows = [3, 101_325, 4, 101_325];
+        await bench.ExportAsync();
+        await bench.CompileAsync();
+
+        var found = await bench.RunAsync(rows);
+
+        Assert.All(found, static row => Assert.Equal((2, true), (row.Result, row.Scores[2] < 0.5)));
+        await bench.CompareAsync(rows, found);
+    }
+
+    [Fact]
     public async Task Trees_take_the_branches_of_the_predictor_on_each_limit_and_for_odd_values()
     {
         using var bench = new HeaderBench(await LearnAsync(Folder, Presses, "press-*.csv", "--label state --set model.trees=12"));

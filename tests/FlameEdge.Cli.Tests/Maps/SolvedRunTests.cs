@@ -31,11 +31,11 @@ public sealed class SolvedRunTests : IDisposable
     }
 
     [Fact]
-    public async Task Few_pictures_give_one_doubt_about_the_limit()
+    public async Task Fewer_than_a_hundred_pictures_give_no_doubt()
     {
         await _parts.LearnAsync(124, ", holdOut: 80%");
 
-        Assert.Matches("^the limit is unsafe, because only 99 pictures set it.*at least 100", Assert.Single(_sites.Doubts));
+        Assert.Empty(_sites.Doubts);
     }
 
     [Fact]

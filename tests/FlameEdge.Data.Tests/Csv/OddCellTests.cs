@@ -43,15 +43,11 @@ public class OddCellTests : TemporaryFiles
     }
 
     [Fact]
-    public void A_value_far_from_all_others_is_named_and_can_be_declared_missing()
+    public void A_value_far_from_all_others_needs_no_warning_and_can_be_declared_missing()
     {
         var source = Csv(Rows(20, row => row == 3 ? "-9999" : $"{row * 7 % 13}.5"));
 
-        Assert.Contains(
-            "data.csv:5: column 'x' holds -9999, far from all its other values (0.5 to 12.5)",
-            Assert.Single(Survey(source).Warnings),
-            StringComparison.Ordinal
-        );
+        Assert.Empty(Survey(source).Warnings);
         Assert.Equal(0, Load(source with { Csv = new CsvSpec { Missing = ["-9999.0"] } }, standardize: s_local).Features.Span[3]);
     }
 
@@ -59,7 +55,6 @@ public class OddCellTests : TemporaryFiles
     [InlineData("?", 3, 3, "data.csv:5: column 's0' holds \"?\"; 1 of 20 cells count as missing.")]
     [InlineData("?", 4, 1, "data.csv:5: 4 columns from 's0' to 's3' hold \"?\"; 4 of their cells count as missing.")]
     [InlineData("E-17", 71, 1, "data.csv:5: 71 columns from 's0' to 's70' hold \"E-17\"; 71 of their cells are no number")]
-    [InlineData("-9999", 71, 1, "data.csv:5: 71 columns from 's0' to 's70' hold -9999, far from all their other values.")]
     public void An_odd_cell_in_many_columns_gets_one_line_and_hides_no_other(string cell, int columns, int lines, string first)
     {
         var names = Enumerable.Range(0, columns).Select(static at => $"s{at},");

@@ -131,7 +131,16 @@ public sealed record DataDescription
     [JsonInclude]
     internal int? Bits { get; init; }
 
-    /// <summary>True if the means and deviations are those that the run's model file asks for, and not those of the rows.</summary>
+    /// <summary>True if failed reads set no scale, and rows with such a label are left out. Releases up to 0.5.0 did neither.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool SkipsFailedReads { get; init; }
+
+    /// <summary>The <see cref="Models.ClassWeights"/> by which a class is named; null to name the most probable one.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<float>? ClassWeights { get; init; }
+
+    /// <summary>True if datasets without a scale take these means and deviations: those of the run's model file, or its default ones.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool KeepsScale { get; init; }
@@ -223,6 +232,8 @@ public sealed record DataDescription
             Unlearned = other.Unlearned,
             Removed = other.Removed,
             Rules = other.Rules,
+            SkipsFailedReads = other.SkipsFailedReads,
+            KeepsScale = KeepsScale || other.KeepsScale,
             SampleRules = other.SampleRules,
             Csv = other.Csv,
             Units = other.Units ?? Units,

@@ -39,6 +39,11 @@ internal static class DescriptionLimits
             description.Shape,
             description.Rows
         );
+        Require(
+            description.ClassWeights is not { } weights
+                || (weights.Count <= description.Classes.Count && weights.All(static weight => weight > 0 && float.IsFinite(weight))),
+            "the weights of its classes are not possible"
+        );
         Csv(description.Csv);
         Units(description.Units);
         Bands(description.Bands);

@@ -50,6 +50,7 @@ internal static class DescriptionMerge
             Series = series.Length > 0 ? series : null,
             Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
             Rules = DataRules.Current,
+            SkipsFailedReads = true,
             SampleRules = taken.Min(static report => report.Report.SampleRules),
             IsTexture = first.IsTexture,
             KeepsProportions = taken.Exists(static report => report.Report.KeepsProportions),

@@ -52,6 +52,7 @@ internal static class JobAssembly
         }
 
         TreeDefaults.Apply(graph);
+        NetworkDefaults.Apply(graph);
         var job = Build(graph);
         TopicChecks.Check(graph, job);
         RepeatChecks.Check(graph, job);
@@ -91,6 +92,7 @@ internal static class JobAssembly
             Fleet = draft.Fleet,
             Canoe = draft.Canoe,
             Seed = draft.Seed,
+            FavorsRare = draft.FavorsRare,
         };
     }
 

@@ -115,6 +115,7 @@ internal static class JobReader
             Fleet = FleetReader.Fleet(job.Mapping("fleet"), problems),
             Canoe = CanoeReader.Canoe(job.Mapping("canoe"), folder, problems),
             Seed = seed,
+            FavorsRare = job["favorRare"] is null || job.Flag("favorRare"),
         };
         if (graph is null || title is null)
         {

@@ -64,6 +64,8 @@ internal sealed class JobDraft
     public CanoeSpec Canoe { get; init; } = new();
 
     public ulong Seed { get; init; }
+
+    public bool FavorsRare { get; init; } = true;
 }
 
 internal sealed class RoleDraft(LocatedName name)

@@ -12,8 +12,13 @@ internal sealed class StandardizeReader(Fields dataset, Dictionary<string, Stand
     {
         if (dataset["standardize"] is not SpecMapping node)
         {
-            var kind = dataset.OneOf("standardize", ["none", "local", "pooled"]) ?? "none";
-            return new() { Kind = kind, Pool = kind == "pooled" ? own : [] };
+            var kind = dataset.OneOf("standardize", ["none", "local", "pooled"]);
+            return new()
+            {
+                Kind = kind ?? "none",
+                IsWritten = kind == "none",
+                Pool = kind == "pooled" ? own : [],
+            };
         }
 
         var fields = new Fields(node, "standardize", JobKeys.Standardize, dataset.Problems);

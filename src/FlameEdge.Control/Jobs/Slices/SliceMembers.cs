@@ -31,11 +31,11 @@ internal sealed class SliceMembers
     private static WorkerPlan?[] CommonWorkers(JobPlan plan) =>
         [
             plan.Top,
-            plan
-                .Workers.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker))
+            plan.Workers.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker))
                 .OrderBy(static worker => worker.Id.Value.Length)
                 .ThenBy(static worker => worker.Id.Value, StringComparer.Ordinal)
-                .FirstOrDefault(),
+                .FirstOrDefault()
+                ?? plan.Workers.FirstOrDefault(worker => worker.Dataset is { } id && plan.Job.Datasets[id].OffersScale),
             plan.Workers.FirstOrDefault(worker => worker.Dataset is { } id && CommonScale.HasFigures(plan.Job.Datasets[id])),
         ];
 

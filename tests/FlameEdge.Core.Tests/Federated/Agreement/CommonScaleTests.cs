@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
@@ -220,6 +221,52 @@ public sealed class CommonScaleTests : TemporaryFiles
     }
 
     // Each device's temperatures lie elsewhere, so a scale of its own would mean something else on each.
+    // These jobs name their features and classes. A trainer that offers no scale asks for no description, as older releases do.
+    [Theory]
+    [InlineData("flat", Devices, false, "pooled")]
+    [InlineData("tree", Devices, false, "pooled")]
+    [InlineData("ring", Devices, false, "pooled")]
+    [InlineData("flat", Devices - 1, false, "none")]
+    [InlineData("tree", Devices - 1, false, "none")]
+    [InlineData("flat", Devices, true, "none")]
+    public async Task A_new_run_takes_the_scale_that_all_trainers_offer(string topology, int offering, bool hasBegun, string scale)
+    {
+        var plan = Plan(
+            topology == "flat" ? TestJobs.Flat(Devices, s_rounds, s_training)
+            : topology == "tree" ? TestJobs.Tree(Devices, 2, s_rounds, s_training)
+            : TestJobs.Ring(Devices, s_rounds, s_training)
+        );
+        var state = new MemoryStateStore();
+        var starts = plan.Workers.SelectMany(static worker =>
+            new StateChange[]
+            {
+                new("incarnations", worker.Id.Value, "1"u8.ToArray()),
+                new("rules", worker.Id.Value, "[1,\"model-files\"]"u8.ToArray()),
+            }
+        );
+        await state.CommitAsync([.. starts], TestContext.Current.CancellationToken);
+        var written = await RunApartAsync(With(scale, 0), static worker => new OwnFile(worker.Dataset));
+
+        var found = await RunApartAsync(With("none", offering), static worker => new OwnFile(worker.Dataset), hasBegun ? state : null);
+
+        Assert.Equal(written.End!.Model.Values.ToArray(), found.End!.Model.Values.ToArray());
+
+        JobPlan With(string kind, int offers)
+        {
+            var datasets = plan.Job.Datasets.ToDictionary(
+                static pair => pair.Key,
+                pair =>
+                    pair.Value with
+                    {
+                        Source = pair.Value.Source! with { Features = [new() { Column = "load" }], ClassNames = ["ok", "worn"] },
+                        Standardize = pair.Value.Standardize with { Kind = kind },
+                        OffersScale = Enumerable.Range(0, offers).Any(device => TestJobs.Data(device) == pair.Key),
+                    }
+            );
+            return new(plan.Job with { Datasets = datasets }, plan.Workers);
+        }
+    }
+
     private JobPlan Plan(JobPlan plan)
     {
         SourceSpec[] sources = [.. Enumerable.Range(0, Devices).Select(device => Source($"d-{device}", 50 + (20 * device)))];
@@ -267,7 +314,11 @@ public sealed class CommonScaleTests : TemporaryFiles
             ],
         };
 
-    private async Task<RecordingObserver> RunApartAsync(JobPlan plan, Func<WorkerPlan, IDescribedDatasets> datasetsOf)
+    private async Task<RecordingObserver> RunApartAsync(
+        JobPlan plan,
+        Func<WorkerPlan, IDescribedDatasets> datasetsOf,
+        IStateStore? state = null
+    )
     {
         var hub = new MemoryHub();
         var processes = plan
@@ -276,6 +327,7 @@ public sealed class CommonScaleTests : TemporaryFiles
                 Hub = hub,
                 Workers = [worker.Id],
                 Datasets = datasetsOf(worker),
+                State = state ?? new MemoryStateStore(),
                 Time = _clock,
             })
             .ToList();

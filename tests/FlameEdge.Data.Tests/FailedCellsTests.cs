@@ -1,0 +1,136 @@
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Loading;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Tests.Data;
+
+/// <summary>Each file has 1000 rows whose heat is 50 to 59, with a deviation of 2.87, and then the rows of the test.</summary>
+public sealed class FailedCellsTests : TemporaryFiles
+{
+    [Theory]
+    [InlineData("4294967295", 1)]
+    [InlineData("4294967295", 300)]
+    [InlineData("-9999", 20)]
+    [InlineData("-127", 20)]
+    [InlineData("3276.7", 20)]
+    [InlineData("1e30", 20)]
+    [InlineData("5000", 4)]
+    [InlineData("65535 -999", 10)]
+    public void Failed_reads_leave_the_scale_as_it_is(string cells, int times)
+    {
+        var dataset = Dataset(cells, times);
+
+        var description = Describe(dataset);
+        var rows = new DatasetLoader().Load(dataset, description).Rows.Features.ToArray();
+
+        Assert.InRange(description.Features[0].Deviation![0], 2.8, 3.2);
+        Assert.All(rows[1000..], static value => Assert.Equal(8, Math.Abs(value), tolerance: 1e-4));
+        Assert.InRange(rows[9] - rows[0], 2.8, 3.3);
+    }
+
+    [Theory]
+    [InlineData("5000 5100 5200 5300 5400", 1)]
+    [InlineData("2000 9000", 5)]
+    [InlineData("-400", 20)]
+    [InlineData("100 300 1000 4000 20000", 1)]
+    [InlineData("1e6 2e6 3e6", 2)]
+    public void Real_extremes_count_as_they_are(string cells, int times)
+    {
+        var dataset = Dataset(cells, times);
+        var values = new DatasetLoader().Load(dataset with { Standardize = new() }).Features.ToArray();
+        var mean = values.Average(static value => (double)value);
+        var deviation = Math.Sqrt(values.Average(value => (value - mean) * (value - mean)));
+
+        var rows = new DatasetLoader().Load(dataset, Describe(dataset)).Rows;
+
+        Assert.Equal((values[^1] - mean) / deviation, rows.Features.Span[^1], tolerance: 1e-4);
+    }
+
+    [Theory]
+    [InlineData("1", 1, 0.0316)]
+    [InlineData("65535", 10, 6489)]
+    [InlineData("4294967295", 1, 1)]
+    public void A_column_of_zeros_may_be_a_switch(string cell, int times, double deviation) =>
+        Assert.Equal(deviation, Describe(Dataset(cell, times, static _ => 0)).Features[0].Deviation![0], tolerance: deviation / 100);
+
+    [Fact]
+    public void Each_way_to_a_scale_skips_them()
+    {
+        var pooled = Dataset("4294967295", 1);
+        var local = pooled with { Standardize = new() { Kind = "local" } };
+
+        foreach (var dataset in new[] { local, pooled with { ReportsSums = false } })
+        {
+            Assert.Equal(-1.57, new DatasetLoader().Load(dataset).Features.Span[0], tolerance: 0.01);
+        }
+    }
+
+    [Theory]
+    [InlineData("4294967295", 1, 1)]
+    [InlineData("-9999", 30, 30)]
+    [InlineData("3e38", 1, 1)]
+    [InlineData("54500", 1, 1)] // The total of the others.
+    [InlineData("5000", 1, 0)]
+    [InlineData("90000", 3, 0)]
+    [InlineData("480", 30, 0)]
+    public void Only_a_label_that_surely_failed_costs_its_row(string cell, int times, int lost)
+    {
+        var dataset = OfNumbers(Dataset(cell, times));
+
+        var report = new DatasetLoader().Survey(dataset);
+        var description = Describe(dataset);
+
+        Assert.Equal(1000 + times - lost, new DatasetLoader().Load(dataset, description).Rows.Count);
+        Assert.Equal(lost > 0, description.Measured![0].Deviation < 3);
+        Assert.Equal(lost > 0, report.Warnings.Any(static line => line.Contains("failed read", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void A_run_of_an_older_release_keeps_its_rows()
+    {
+        var dataset = Dataset("65535", 1);
+        var numbers = OfNumbers(dataset);
+
+        var rows = new DatasetLoader().Load(dataset, Describe(dataset) with { SkipsFailedReads = false }).Rows;
+        var labels = new DatasetLoader().Load(numbers, Describe(numbers) with { SkipsFailedReads = false }).Rows;
+
+        Assert.InRange(rows.Features.Span[^1], 20_000, 25_000);
+        Assert.Equal(1001, labels.Count);
+    }
+
+    private static DataDescription Describe(DatasetSpec dataset) => DataDescription.Of([new DatasetLoader().Survey(dataset)]);
+
+    private static DatasetSpec OfNumbers(DatasetSpec dataset) =>
+        (
+            dataset with
+            {
+                Source = dataset.Source! with
+                {
+                    Label = "heat",
+                    Numbers = [new() { Column = "heat" }],
+                    Features = [new() { Column = "state" }],
+                },
+            }
+        ).For(PredictionKind.Number);
+
+    private DatasetSpec Dataset(string cells, int times, Func<int, int>? usual = null)
+    {
+        var lines = Enumerable
+            .Range(0, 1000)
+            .Select(row => $"{usual?.Invoke(row) ?? 50 + (row % 10)},{row % 2}\n")
+            .Concat(Enumerable.Repeat(cells.Split(' '), times).SelectMany(static some => some).Select(static cell => $"{cell},1\n"));
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [Write("log.csv", $"heat,state\n{string.Concat(lines)}")],
+            Label = "state",
+        };
+        return new()
+        {
+            Id = new("log"),
+            Source = source,
+            Standardize = new() { Kind = "pooled", Pool = [source] },
+            ReportsSums = true,
+        };
+    }
+}
