@@ -107,7 +107,6 @@ public sealed class FailedCellsTests : TemporaryFiles
                 Source = dataset.Source! with
                 {
                     Label = "heat",
-                    Numbers = [new() { Column = "heat" }],
                     Features = [new() { Column = "state" }],
                 },
             }

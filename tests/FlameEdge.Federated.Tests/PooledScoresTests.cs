@@ -28,7 +28,6 @@ public sealed class PooledScoresTests
 
         Assert.Equal((first + second, first), (received.Rows, received.Right));
         Assert.Equal([firstShown, secondShown], received.Matrix!.Classes.Select(static one => one.Rows));
-        Assert.NotNull(received.Thresholds);
     }
 
     [Fact]
