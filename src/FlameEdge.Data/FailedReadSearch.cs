@@ -16,9 +16,9 @@ internal sealed class FailedReadSearch
     private const double Gap = 10;
     private const double GapOfFew = 1000;
 
-    // No measurement is this many times the size of the others. A failed label costs its row, so it needs more evidence.
+    // No measurement is this many times the size of the others. More evidence is needed if a row or a whole column would be lost.
     private const double FeatureSizes = 1e3;
-    private const double LabelSizes = 1e6;
+    private const double SureSizes = 1e6;
 
     // Values that differ by less than this share are one number, such as the means of windows that each hold one code.
     private const double Alike = 1e-4;
@@ -106,7 +106,7 @@ internal sealed class FailedReadSearch
             return isRare || end > start;
         }
 
-        if (gap > (isLabel ? LabelSizes : FeatureSizes) * size)
+        if (gap > (isLabel || end == start ? SureSizes : FeatureSizes) * size)
         {
             return isRare || (end > start && group[group.Length * 3 / 4] - group[group.Length / 4] <= Alike * gap);
         }

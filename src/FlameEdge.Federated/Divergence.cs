@@ -4,6 +4,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
@@ -29,15 +30,13 @@ internal static class Divergence
     private const double MostlyRight = 0.9;
 
     /// <summary>Why the last model of a run is no result; null if it is one. An own loop need not give a loss.</summary>
-    /// <remarks>A file that is only scored has not learned. With <c>fedper</c>, the shared model is only a part of each model.</remarks>
-    public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows) =>
-        (
-            HasNoFiniteLoss(last)
-                ? context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0
-                : last.Round > 0 && ModelDoubts.IsJudged(context.Job)
-        )
-            ? Of(context, last, rows)
-            : null;
+    public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows)
+    {
+        var isLost = HasNoFiniteLoss(last)
+            ? context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0
+            : ShowsLearning(context.Job, last) && IsWorseThanGuessing(last, rows);
+        return isLost ? Of(context, last, rows) : null;
+    }
 
     /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
     public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
@@ -60,12 +59,15 @@ internal static class Divergence
             return $"the model of round {round.Round} has no finite loss; {Remedy(rows, description, learningRate)}";
         }
 
-        var hasDiverged = round.Outcome == RoundOutcome.NoQuorum ? AreOutOfRange(round) : IsWorseThanGuessing(round, rows);
+        var hasDiverged = (round.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(round)) || IsWorseThanGuessing(round, rows);
         return hasDiverged ? Remedy(rows, description, learningRate) : null;
     }
 
     /// <summary>True if a round's model was scored, and its loss is infinite or not a number. Such a model is no result.</summary>
     public static bool HasNoFiniteLoss(RoundResult round) => round is { EvaluationRows: > 0, Loss: null };
+
+    // The noise of privacy is no step of learning, and the shared model of fedper is only a part of each model.
+    private static bool ShowsLearning(JobSpec job, RoundResult last) => last.Round > 0 && job.Privacy is null && ModelDoubts.IsJudged(job);
 
     // The size of an own loss cannot be compared with that of guessing. It may also be the reason for values that are not finite.
     private static string? OfEngine(RoleContext context, RoundResult last, Dataset? rows)

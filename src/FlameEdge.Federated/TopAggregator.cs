@@ -560,6 +560,7 @@ internal abstract class TopAggregator : IRole
             Description = _context.Description,
             Data = _context.Data,
             Doubts = doubts,
+            HasDiverged = hasFailed && divergence is not null,
             Delays = RoundDelays.Of(_context, all),
             Start = _start.Score,
             Importance = _ownUpdates?.ImportanceOf(_context.Description),

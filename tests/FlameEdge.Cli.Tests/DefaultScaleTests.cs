@@ -26,17 +26,22 @@ public sealed class DefaultScaleTests : Tool
     [InlineData("scale: 0.00001")]
     public async Task A_scale_that_the_author_chose_stays(string keys)
     {
-        var run = await RunAsync("run", Job("softmax", keys), "--simulate", "--out", Results);
+        var run = await RunAsync("run", Job("softmax", keys), "--set", "training.learningRate=1e-12", "--simulate", "--out", Results);
 
         Assert.True(run.Exit == ExitCode.Ok, run.Error);
         using var predictor = Predictor.Open(Path.Combine(Results, "predictor.onnx"));
         Assert.Equal("none", predictor.Description.Standardize);
     }
 
-    [Fact]
-    public async Task A_run_that_has_diverged_fails_and_leaves_no_predictor()
+    // With the smaller rate, all updates are in range, and only the score shows it.
+    [Theory]
+    [InlineData("0.1")]
+    [InlineData("0.00001")]
+    public async Task A_run_that_has_diverged_fails_and_leaves_no_predictor(string rate)
     {
-        var run = await RunAsync("run", Job("softmax", "standardize: none, holdOut: 20%"), "--simulate", "--out", Results);
+        var job = Job("softmax", "standardize: none, holdOut: 20%");
+
+        var run = await RunAsync("run", job, "--set", $"training.learningRate={rate}", "--simulate", "--out", Results);
 
         Assert.Equal(ExitCode.JobFailed, run.Exit);
         Assert.Contains("learning diverged", run.Error, StringComparison.Ordinal);

@@ -73,7 +73,12 @@ public sealed class RareFaultTests : Tool
     }
 
     private static string Parts(int rows) =>
-        $"heat,state\n{string.Concat(Enumerable.Range(0, rows).Select(static row => $"{row % 10},{(row % 100 is 9 or 39 or 69 ? "scrap" : "ok")}\n"))}";
+        string.Concat(
+            Enumerable
+                .Range(0, rows)
+                .Select(static row => $"{row % 10},{(row % 100 is 9 or 39 or 69 ? "scrap" : "ok")}\n")
+                .Prepend("heat,state\n")
+        );
 
     private static long[] ClassesOfRuntime(string path, params float[] heat)
     {

@@ -48,6 +48,7 @@ public sealed class FailedCellsTests : TemporaryFiles
 
     [Theory]
     [InlineData("1", 1, 0.0316)]
+    [InlineData("5000", 3, 273)]
     [InlineData("65535", 10, 6489)]
     [InlineData("4294967295", 1, 1)]
     public void A_column_of_zeros_may_be_a_switch(string cell, int times, double deviation) =>
@@ -101,16 +102,9 @@ public sealed class FailedCellsTests : TemporaryFiles
     private static DataDescription Describe(DatasetSpec dataset) => DataDescription.Of([new DatasetLoader().Survey(dataset)]);
 
     private static DatasetSpec OfNumbers(DatasetSpec dataset) =>
-        (
-            dataset with
-            {
-                Source = dataset.Source! with
-                {
-                    Label = "heat",
-                    Features = [new() { Column = "state" }],
-                },
-            }
-        ).For(PredictionKind.Number);
+        (dataset with { Source = dataset.Source! with { Label = "heat", Features = [new() { Column = "state" }] } }).For(
+            PredictionKind.Number
+        );
 
     private DatasetSpec Dataset(string cells, int times, Func<int, int>? usual = null)
     {

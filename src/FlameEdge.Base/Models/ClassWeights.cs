@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models;
 
-/// <summary>Chooses the class that a model names: the one whose probability times its weight is largest. Training knows no weights.</summary>
+/// <summary>Names the class whose probability times its weight is largest. Training knows no weights.</summary>
 /// <remarks>If 2 % of the parts fail, a risk of 30 % is high, although the part is more likely to be good.</remarks>
 internal static class ClassWeights
 {

@@ -29,6 +29,9 @@ public sealed record JobEnd(
     /// <summary>The description with a summary of each reported dataset; null if the workers agreed on no description.</summary>
     public DescribedData? Data { get; init; }
 
+    /// <summary>True if the run has failed because its learning diverged. Its model must not become a predictor.</summary>
+    internal bool HasDiverged { get; init; }
+
     /// <summary>The score of the learned model that the run started from; null if it started from the seed.</summary>
     internal StartScore? Start { get; init; }
 

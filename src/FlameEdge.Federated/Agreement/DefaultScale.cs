@@ -22,7 +22,7 @@ internal static class DefaultScale
     public static DataReport Withdraw(DataReport report) =>
         IsOffered(report) ? report with { Columns = [.. report.Columns.Select(static column => column with { Moments = null })] } : report;
 
-    /// <summary>The merged description with the pooled scale if all learned datasets offer it, and otherwise without any part of it.</summary>
+    /// <summary>The merged description with the pooled scale if all learned datasets offer it, and otherwise without one.</summary>
     /// <param name="known">The description of the model that the run continues; null for none.</param>
     public static DataDescription Choose(DataDescription present, IReadOnlyList<DataReport> reports, DataDescription? known)
     {

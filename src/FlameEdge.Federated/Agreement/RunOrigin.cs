@@ -25,7 +25,7 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     /// <summary>True if the job starts from a model file that describes its rows, or only scores one that lists its classes.</summary>
     public bool HasFile => _file.Value is not null || _outputs.Value is not null;
 
-    // Canoe sites and solved layers treat all classes as equally likely, and own code may. The counts of a secret job stay out of its model.
+    // Canoe sites and solved layers treat all classes as equally likely, and own code may. A secret job's model shows no counts.
     private bool FavorsRare =>
         job is { FavorsRare: true, Model: { IsSolved: false, HasOwnLoop: false }, Training.OwnLoss: null }
         && !HeldScores.IsSecret(job)

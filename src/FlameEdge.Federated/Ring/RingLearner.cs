@@ -227,6 +227,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 Description = _context.Description,
                 Data = _context.Data,
                 Doubts = doubts,
+                HasDiverged = reason is not null && reason == Failure,
                 Delays = RoundDelays.Of(_context, _rounds),
                 Start = start,
             }

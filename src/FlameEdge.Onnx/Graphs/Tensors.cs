@@ -61,7 +61,7 @@ internal static class Tensors
         }
 
         var claimed = CountClaimed(tensor, where);
-        var (stored, unit) = tensor.HasRawData ? (tensor.RawData.Length, BytesOf(tensor.DataType)) : (TypedCount(tensor), 1);
+        var (stored, unit) = tensor.HasRawData ? (tensor.RawData.Length, BytesOf(tensor.DataType, where)) : (TypedCount(tensor), 1);
         if (claimed * unit != stored)
         {
             throw ModelFile.Damaged(where, $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}] but stores {stored / unit} values");
@@ -71,7 +71,7 @@ internal static class Tensors
     /// <summary>How many bytes the values of <paramref name="tensor"/> take, by its dimensions and type.</summary>
     /// <exception cref="ModelMismatchException">The size exceeds that of any file, or the type has no fixed size.</exception>
     public static long BytesClaimed(TensorProto tensor, string where) =>
-        CountClaimed(tensor, where) * BytesOf(tensor.DataType) is var bytes && bytes <= long.MaxValue
+        CountClaimed(tensor, where) * BytesOf(tensor.DataType, where) is var bytes && bytes <= long.MaxValue
             ? (long)bytes
             : throw ModelFile.Damaged(
                 where,
@@ -138,7 +138,7 @@ internal static class Tensors
         return tensor;
     }
 
-    private static int BytesOf(int type) =>
+    private static int BytesOf(int type, string where) =>
         (DataType)type switch
         {
             DataType.Uint8 or DataType.Int8 or DataType.Bool => 1,
@@ -146,7 +146,7 @@ internal static class Tensors
             DataType.Float or DataType.Int32 or DataType.Uint32 => 4,
             DataType.Double or DataType.Int64 or DataType.Uint64 or DataType.Complex64 => 8,
             DataType.Complex128 => 16,
-            _ => throw new ModelMismatchException($"the tensor type {type} is unknown"),
+            _ => throw ModelFile.Damaged(where, $"the tensor type {type} is unknown"),
         };
 
     private static int TypedCount(TensorProto tensor) =>

@@ -52,8 +52,8 @@ internal sealed class ClassThresholds
     }
 
     /// <summary>
-    /// The class that is the largest multiple of its threshold, among those that reach it. Without one, the model's choice among the classes
-    /// without a threshold. If all have one, the class that comes closest to it.
+    /// The class that is the largest multiple of its threshold, among those that reach it. Without one, the model's choice among the
+    /// classes without a threshold. If all have one, the class that comes closest to it.
     /// </summary>
     public Onnx.Predicting.Prediction Choose(ReadOnlySpan<float> probabilities)
     {

@@ -141,7 +141,7 @@ internal sealed class RunResults(
             WriteModel(
                 end.Model,
                 end.Exporter,
-                end.Description,
+                end.HasDiverged ? null : end.Description,
                 OriginOf(end.Model, end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0) with
                 {
                     Limit = ModelFiles.LimitOf(end.Rounds),

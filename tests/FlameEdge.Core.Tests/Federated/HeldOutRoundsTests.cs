@@ -223,7 +223,7 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     [Fact]
     public async Task Of_evaluation_data_that_are_learned_from_the_held_rows_are_scored()
     {
-        var plan = Plan("flat", "none");
+        var plan = Plan("flat", "local");
 
         var observer = await new InMemoryJob(new(plan.Job with { Evaluation = TestJobs.Data(1) }, plan.Workers))
         {

@@ -24,7 +24,12 @@ public class RunningVarianceTests
         };
         var engine = new SoftmaxEngine { HasVariances = true, OnTrained = (_, values) => values[^1] = variance };
 
-        var run = await new InMemoryJob(plan) { Engine = engine }.RunAsync(TestContext.Current.CancellationToken);
+        // This engine takes the variance for the bias of the last class. On other rows, the run would fail as diverged.
+        var test = TestJobs.Rows(TestJobs.Test);
+        var scored = test.Of([.. Enumerable.Range(0, test.Count).Where(row => test.Labels.Span[row] == test.ClassCount - 1)]);
+        var job = new InMemoryJob(plan) { Engine = engine, Load = spec => spec.Id == TestJobs.Test ? scored : TestJobs.Rows(spec.Id) };
+
+        var run = await job.RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(Math.Abs(variance), run.End?.Model.Values.ToArray()[^1]);
     }

@@ -140,7 +140,7 @@ public sealed record DataDescription
     [JsonInclude]
     internal IReadOnlyList<float>? ClassWeights { get; init; }
 
-    /// <summary>True if datasets without a scale take these means and deviations: those of the run's model file, or its default ones.</summary>
+    /// <summary>True if datasets without a scale take these figures: those of the run's model file, or its default ones.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool KeepsScale { get; init; }
@@ -224,7 +224,7 @@ public sealed record DataDescription
             Deviation = null,
         };
 
-    /// <summary>A copy that reads files by the rules of another description. Classes, features and scale stay.</summary>
+    /// <summary>A copy that reads files and names classes by the rules of another description. Classes, features and scale stay.</summary>
     internal DataDescription ReadLike(DataDescription other) =>
         this with
         {
@@ -233,6 +233,7 @@ public sealed record DataDescription
             Removed = other.Removed,
             Rules = other.Rules,
             SkipsFailedReads = other.SkipsFailedReads,
+            ClassWeights = other.ClassWeights,
             KeepsScale = KeepsScale || other.KeepsScale,
             SampleRules = other.SampleRules,
             Csv = other.Csv,
