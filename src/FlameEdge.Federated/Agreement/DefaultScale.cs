@@ -26,18 +26,15 @@ internal static class DefaultScale
     /// <param name="known">The description of the model that the run continues; null for none.</param>
     public static DataDescription Choose(DataDescription present, IReadOnlyList<DataReport> reports, DataDescription? known)
     {
-        if (present.Standardize != "none" || !reports.Any(IsOffered))
+        if (!reports.Any(IsOffered))
         {
             return present;
         }
 
         var continuesUnscaled = known is { Standardize: "none" } && KnownData.Lack(known, present) is null;
-        return !continuesUnscaled && reports.All(static report => report.IsScored || IsOffered(report))
-            ? present with
-            {
-                Standardize = "pooled",
-                KeepsScale = true,
-            }
+        var haveAllSums = reports.All(static report => report.IsScored || IsOffered(report) || report.Standardize == "pooled");
+        return haveAllSums && !continuesUnscaled && DescribedFigures.Of(present) is not null
+            ? ConstantColumns.Mend(present with { Standardize = "pooled", KeepsScale = true })
             : DescribedFigures.Without(present);
     }
 }
