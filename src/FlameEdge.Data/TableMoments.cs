@@ -7,12 +7,13 @@ namespace FlameEdge.Data;
 /// </summary>
 internal static class TableMoments
 {
-    /// <summary>Returns the sums for each mean and deviation. Missing values are skipped, and failed reads replaced.</summary>
+    /// <summary>Returns the sums for each mean and deviation. Missing values are skipped.</summary>
     /// <param name="table">
     /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, and with two values for a cycle or a compass point.
     /// </param>
+    /// <param name="failed">The failed reads to replace; null for none.</param>
     /// <exception cref="Diagnostics.DatasetException">A value is infinite.</exception>
-    public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows)
+    public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows, FailedCells? failed = null)
     {
         if (table.MomentsOf(rows) is { } known)
         {
@@ -25,7 +26,6 @@ internal static class TableMoments
             counters[feature] = new();
         }
 
-        var failed = FailedCells.In(table, rows);
         var block = new double[table.RowsAtOnce * table.FeatureCount];
         while (!rows.IsEmpty)
         {
@@ -57,7 +57,7 @@ internal static class TableMoments
     /// <param name="table">The table as it was opened, so that its features are the report's columns.</param>
     public static DataReport AddTo(DataReport report, RowTable table, ReadOnlySpan<int> rows)
     {
-        var moments = Of(table, rows);
+        var moments = Of(table, rows, FailedCells.In(table, rows));
         if (report.Shape is not null)
         {
             return report with { Moments = moments };
