@@ -67,7 +67,9 @@ internal static class Divergence
     public static bool HasNoFiniteLoss(RoundResult round) => round is { EvaluationRows: > 0, Loss: null };
 
     // The noise of privacy is no step of learning, and the shared model of fedper is only a part of each model.
-    private static bool ShowsLearning(JobSpec job, RoundResult last) => last.Round > 0 && job.Privacy is null && ModelDoubts.IsJudged(job);
+    // An autoencoder need not come near the mean of rows that differ only by noise.
+    private static bool ShowsLearning(JobSpec job, RoundResult last) =>
+        last.Round > 0 && job is { Privacy: null, Training.Predicts: not PredictionKind.Input } && ModelDoubts.IsJudged(job);
 
     // The size of an own loss cannot be compared with that of guessing. It may also be the reason for values that are not finite.
     private static string? OfEngine(RoleContext context, RoundResult last, Dataset? rows)
