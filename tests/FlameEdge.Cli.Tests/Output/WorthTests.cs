@@ -37,9 +37,11 @@ public sealed class WorthTests : IDisposable
             [
                 "press: completed after 3 rounds, accuracy 0.9000 on 100 rows",
                 "Accuracy alone misleads: always answering 'ok' gives 0.9000. The model finds 0 of the 10 rows of the rare class 'worn'.",
+                "The model favors rare classes: it counts the probability of 'worn' 2.1 times. "
+                    + "To name the most probable class, add --set favorRare=false.",
                 .. doubts.Select(static doubt => $"warning: {doubt}"),
             ],
-            run.Output.TrimEnd().Split('\n')[^5..^1]
+            run.Output.TrimEnd().Split('\n')[^6..^1]
         );
         var result = JobResult.Read(_folder["out", "result.json"]);
         Assert.Equal(("completed", string.Join("; ", doubts)), (result.State, result.Reason));
