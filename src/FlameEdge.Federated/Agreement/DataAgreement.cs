@@ -174,11 +174,12 @@ internal sealed partial class DataAgreement(
             var rules = await _store.RulesAsync(cancellationToken);
             var merged = BothRules.Merge([(followsFile ? report : report.With(OwnNames.Restore)).With(LabelMerge.WithoutSums)], rules);
             var own = DescribedFigures.Without(merged.Description) with { SkipsFailedReads = _knowsScales };
-
-            // One worker's rows do not show which classes are rare.
             Description = followsFile
-                ? await ContinueAsync(own, [report.With(static one => one with { IsScored = true })], cancellationToken)
+                ? await ContinueAsync(own, [report], cancellationToken)
                 : await CompleteAsync(OwnNames.Withhold(own, report.By(rules).Report), cancellationToken);
+
+            // One worker's rows do not show which classes are rare. A file that is only scored has its own weights.
+            Description = Job.Rounds.Count == 0 ? Description : Description with { ClassWeights = null };
         }
     }
 
