@@ -59,7 +59,8 @@ internal static class DataRefusals
     private static string? OneOutput(JobSpec job, DescribedData data, DataReport[] reports)
     {
         var isPlain =
-            job is { Model.Kind: "softmax" or "mlp" or "cnn" or "lenet" or ModelSpec.TreesKind, Training.OwnLoss: null }
+            job is { Model.Kind: "softmax" or "mlp" or "cnn" or "lenet" or ModelSpec.TreesKind }
+            && job.Training.OwnLoss is null
             && job.Graph.Roles.All(static role => role.Program != Programs.Site)
             && Array.TrueForAll(reports, static report => report.NamedClasses is null);
         if (!isPlain || data.Description.Count != 1 || DataDoubts.OneClass(data) is not { } fault)

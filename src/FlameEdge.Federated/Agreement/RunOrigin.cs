@@ -27,7 +27,8 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
 
     // Canoe sites and solved layers treat all classes as equally likely, and own code may. A secret job's model shows no counts.
     private bool FavorsRare =>
-        job is { FavorsRare: true, Model: { IsSolved: false, HasOwnLoop: false }, Training.OwnLoss: null }
+        job is { FavorsRare: true, Model: { IsSolved: false, HasOwnLoop: false } }
+        && job.Training.OwnLoss is null
         && !HeldScores.IsSecret(job)
         && !job.Graph.Roles.Any(static role => role.Program == Programs.Site);
 
