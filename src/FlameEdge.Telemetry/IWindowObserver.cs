@@ -44,6 +44,9 @@ internal interface IWindowObserver
     /// <summary>Receives the newest samples of a field, for fixed limits. Those of a counter are its increase per hour.</summary>
     void NoteSamples(string device, int field, ReadOnlySpan<double> samples) { }
 
+    /// <summary>True if a reading lies beyond a fixed limit of this device.</summary>
+    bool BreaksLimit(string device, int field, double value) => false;
+
     /// <summary>
     /// Reports why the whole dataset cannot be watched, such as "200 of 210 messages are dropped"; null when it works again.
     /// </summary>

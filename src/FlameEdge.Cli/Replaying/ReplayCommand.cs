@@ -56,7 +56,7 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
 
         if (replay.FailedReads.Select(static one => $"{one.Count} of '{one.Field}'").ToList() is [_, ..] failed)
         {
-            yield return $"Full-scale numbers are failed reads, and count as missing values: {RecordingRemarks.ListOf(failed)}.";
+            yield return $"Codes for a failed read count as missing values: {RecordingRemarks.ListOf(failed)}.";
         }
 
         if (outcome.Setup.Plan.Devices.Where(device => replay.Named(device)?.HasLimit != true).ToList() is [_, ..] young)

@@ -319,6 +319,15 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
+    public bool BreaksLimit(string device, int field, double value)
+    {
+        lock (_gate)
+        {
+            return _devices.Named(device)?.Limits.IsBrokenBy(field, value) == true;
+        }
+    }
+
+    /// <inheritdoc/>
     public void NoteSamples(string device, int field, ReadOnlySpan<double> samples)
     {
         if (!_devices.HasLimits)

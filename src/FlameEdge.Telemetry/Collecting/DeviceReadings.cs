@@ -51,6 +51,12 @@ internal sealed class DeviceReadings(
             return number;
         }
 
+        // Short peaks that saturate a sensor look like a code. A limit shows that people want to know of them.
+        if (device.Failed[field].IsCode(number) && rows.Observer?.BreaksLimit(device.Name, field, number) == true)
+        {
+            return number;
+        }
+
         var why = FormattableString.Invariant($"field '{fields[field]}' holds {number}, which senders use for a failed read");
         drops.Add(DropReason.FailedRead, fields[field], why);
         return double.NaN;

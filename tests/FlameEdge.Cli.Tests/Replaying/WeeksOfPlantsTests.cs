@@ -51,6 +51,29 @@ public sealed class WeeksOfPlantsTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("[]", "unusual", 2)]
+    [InlineData("""[{"field":"oil","above":80}]""", "limit", 6)]
+    public async Task Equal_peaks_become_failed_reads_unless_they_break_a_limit(string limits, string kind, int count)
+    {
+        var file = Write("oil", static hour => hour > 50 && hour % 40 == 0 ? "850" : $"5{hour % 3}.{hour % 7}");
+
+        var alarms = (await PlayAsync(file, "--set", $"limits={limits}"))["alarms"]!.AsArray();
+
+        Assert.InRange(alarms.Count(alarm => $"{alarm?["kind"]}" == kind), count / 2, count);
+        Assert.Equal(kind == "limit", alarms.Any(static alarm => $"{alarm?["from"]}".StartsWith("2026-03-12", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_sensor_that_stays_at_its_code_raises_an_alarm()
+    {
+        var file = Write("oil", static hour => hour is 5 or 10 or 100 or (>= 200 and < 206) ? "850" : $"5{hour % 3}.{hour % 7}");
+
+        var alarms = (await PlayAsync(file))["alarms"]!.AsArray().Where(static alarm => $"{alarm?["kind"]}" == "unusual");
+
+        Assert.InRange($"{Assert.Single(alarms)?["from"]}", "2026-03-09T08:00", "2026-03-09T13:00", StringComparer.Ordinal);
+    }
+
     private string Write(string header, Func<int, string> cells)
     {
         var rows = Enumerable.Range(0, 300).Select(hour => $"2026-03-{1 + (hour / 24):00}T{hour % 24:00}:00Z,{cells(hour)}");

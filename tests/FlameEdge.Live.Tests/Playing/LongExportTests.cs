@@ -114,16 +114,6 @@ public sealed class LongExportTests : IDisposable
         Assert.Equal(2, Assert.Single(LabelledFaults.Of(rows, null, [])).From.Hour);
     }
 
-    [Fact]
-    public void A_far_whole_number_that_repeats_is_named_as_a_mark()
-    {
-        var lines = Enumerable.Range(10, 30).Select(static row => $"@01:{row},{(row % 10 == 0 ? -200 : row % 3)}");
-
-        using var rows = Open(Write($"time,oil|{string.Join('|', lines)}"));
-
-        Assert.Contains(rows.Notes, static note => note.Contains("--missing=-200", StringComparison.Ordinal));
-    }
-
     private static RecordedRows Open(RecordingOptions options) => RecordedRows.Open(options, TestContext.Current.CancellationToken);
 
     private RecordingOptions Write(string text)

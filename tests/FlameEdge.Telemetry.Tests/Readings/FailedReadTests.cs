@@ -1,6 +1,6 @@
 namespace FlameEdge.Tests.Telemetry.Readings;
 
-/// <summary>A full-scale number far outside a field's range is a missing value.</summary>
+/// <summary>A full-scale number far outside a field's range is a missing value, and so is a sender's own code.</summary>
 public sealed class FailedReadTests
 {
     private const string Probes = "'filter':'s','fields':['v','w'],'window':{'samples':1},'features':['mean']";
@@ -31,6 +31,35 @@ public sealed class FailedReadTests
     [InlineData(new double[] { 0, 0, 65535, 65535, 0, 65535 })]
     [InlineData(new double[] { 55, 56, 6553.4, 55, 7000, 55 })]
     public void An_overload_a_number_in_range_a_switch_and_other_gross_numbers_stay(double[] numbers) =>
+        Assert.Equal(numbers.Select(static number => (float)number), Play(Probes, numbers).Firsts);
+
+    [Theory]
+    [InlineData(60, -127)]
+    [InlineData(80, -127)]
+    [InlineData(20, 85)]
+    [InlineData(-20, 999.9)]
+    public void A_far_value_that_came_alone_twice_is_missing_from_then_on(double usual, double code)
+    {
+        double[] start = [usual, usual + 0.25, code, usual, code, usual];
+
+        var played = Play(Probes, [.. start, code, usual, code, usual]);
+
+        Assert.Equal([.. start.Select(static number => (float)number), float.NaN, (float)usual, float.NaN, (float)usual], played.Firsts);
+        Assert.Equal("failed read 2", played.Dropped);
+    }
+
+    [Fact]
+    public void A_code_that_lasts_counts_from_its_second_reading_and_is_no_code_afterwards() =>
+        Assert.Equal([float.NaN, 500, 500, 60, 500, 60], Play(Probes, 60, 61, 500, 60, 500, 60, 500, 500, 500, 60, 500, 60).Firsts.Skip(6));
+
+    [Theory]
+    [InlineData(new double[] { 60, 61, 500, 500, 60, 500, 500, 60, 500, 500, 60 })]
+    [InlineData(new double[] { 60, 61, 500, 60, 501, 60, 502, 60, 503, 60 })]
+    [InlineData(new double[] { 60, 61, 500, 400, 60, 500, 400, 60, 500, 400 })]
+    [InlineData(new double[] { 1, 2, 1, 9, 1, 9, 1, 9, 1, 9 })]
+    [InlineData(new double[] { 600, 601, 0, 600, 0, 600, 0, 600, 0 })]
+    [InlineData(new double[] { 0, 0, 500, 0, 500, 0, 500, 0, 500 })]
+    public void Saturation_unequal_peaks_a_fading_peak_a_count_a_stop_and_a_switch_are_no_codes(double[] numbers) =>
         Assert.Equal(numbers.Select(static number => (float)number), Play(Probes, numbers).Firsts);
 
     [Fact]

@@ -48,6 +48,10 @@ internal sealed class LimitWatch
         Arrange();
     }
 
+    /// <summary>True if a sample lies beyond the limit of its field.</summary>
+    public bool IsBrokenBy(int field, double sample) =>
+        field < _limits.Length && _limits[field] is { } limit && (sample > limit.Above || sample < limit.Below);
+
     /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
     /// <param name="isBacklog">True for samples of an earlier time. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
     public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now, bool isBacklog = false)
@@ -60,7 +64,7 @@ internal sealed class LimitWatch
         foreach (var sample in samples)
         {
             var isOn = _withinSince.TryGetValue(limit.Field, out var since);
-            if (sample > limit.Above || sample < limit.Below)
+            if (IsBrokenBy(field, sample))
             {
                 _withinSince[limit.Field] = null;
                 if (!isOn)

@@ -46,20 +46,18 @@ internal sealed class RecordingReader
     {
         var cells = new CountedCells(file.Name);
         var stepsBack = new OddCells();
-        var farNote = default(string);
         Array.Clear(_last);
         _clocks.Clear();
         file.Read(part =>
         {
             var columns = _fields.Select(field => file.Fields.Contains(field) ? NumbersOf(file, part, field, cells) : null).ToArray();
-            farNote ??= FarNote(file, part, columns);
             take([.. RowsOf(file, part, columns, cells, stepsBack)]);
         });
         var order =
             stepsBack.Count == 0
                 ? null
                 : $"{file.Name}:{stepsBack.Line}: time steps back; the rows are put in order. Such steps: {stepsBack.Count}.";
-        return cells.Notes.Append(order).Append(farNote).OfType<string>();
+        return cells.Notes.Append(order).OfType<string>();
     }
 
     private static NumberValues? NumbersOf(RecordingFile file, CsvTable part, string field, CountedCells cells)
@@ -72,26 +70,6 @@ internal sealed class RecordingReader
 
         cells.Add(field, "such cells, which count as missing", column.Odd.Count, column.Odd.Line, column.Odd.First);
         return column.Values;
-    }
-
-    // A real fault can be far from all other values too, but it seldom repeats one whole number. A machine that stands still repeats 0.
-    private static bool IsMark(double far, NumberValues values) =>
-        Math.Abs(far) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535
-        || (far != 0 && double.IsInteger(far) && values.ToArray().Count(value => value == far) > 1);
-
-    private string? FarNote(RecordingFile file, CsvTable part, NumberValues?[] columns)
-    {
-        foreach (var (field, values) in _fields.Zip(columns))
-        {
-            if (values is not null && FarValue.Of(values) is { } far && IsMark(far.Value, values))
-            {
-                var place = file.IsMade ? file.Name : $"{file.Name}:{part.LineOf(far.Row)}";
-                return FormattableString.Invariant($"{place}: column '{field}' holds {far.Value}, far from its other values. ")
-                    + FormattableString.Invariant($"If it marks a missing value, add --missing={far.Value}.");
-            }
-        }
-
-        return null;
     }
 
     private IEnumerable<RecordedRow> RowsOf(RecordingFile file, CsvTable part, NumberValues?[] columns, CountedCells cells, OddCells back)
