@@ -71,32 +71,12 @@ internal sealed class FileSurvey
         }
     }
 
-    // Fewer values, or a sum within their range, may agree by chance.
-    private static bool EndsWithSum(NumberColumn column)
-    {
-        const int FewestValues = 10;
-        const double Rounding = 1e-4;
-        var last = column.Values[column.Values.Count - 1];
-        var above = Enumerable.Range(0, column.Values.Count - 1).Select(row => column.Values[row]).Where(double.IsFinite);
-        return column.Numbers > FewestValues
-            && above.All(value => Math.Abs(value) < Math.Abs(last))
-            && Math.Abs(above.Sum() - last) <= Math.Abs(last) * Rounding;
-    }
-
     private bool Add(string path, string? label, bool needsTexts, CsvSpec csv, TextWriter notes)
     {
         var table = Read(path, new([], [], [], FindNumbers: true), csv);
         if (table.Count == 0)
         {
             return false;
-        }
-
-        if (table.NumericColumns.FirstOrDefault(EndsWithSum) is { } sum)
-        {
-            notes.WriteLine(
-                $"{table.Place(table.Count - 1)}: column '{sum.Name}' holds the sum of the rows above. "
-                    + "If the line holds totals, remove it: it counts like any other row."
-            );
         }
 
         // If two columns differ only in case, the one that matches the label is used.

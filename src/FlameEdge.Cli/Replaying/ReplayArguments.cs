@@ -17,7 +17,11 @@ internal sealed class ReplayArguments
         "CSV",
         "recordings, also as .xlsx, .parquet, .zip or .gz; each file is one device"
     );
-    private readonly Option<string?> _device = One("--device", "COLUMN", "the column that names each row's device");
+    private readonly Option<string?> _device = One(
+        "--device",
+        "COLUMN",
+        "the column that names each row's device; none for one device in each file"
+    );
     private readonly Option<string[]> _time = Several(
         "--time",
         "COLUMN",
@@ -128,7 +132,8 @@ internal sealed class ReplayArguments
         var files = FileSearch.ExpandPatterns(words);
         var recording = new RecordingOptions([.. files.DistinctBy(static file => file.Length == 0 ? file : Path.GetFullPath(file))])
         {
-            Device = parsed.GetValue(_device),
+            Device = parsed.GetValue(_device) is not "none" and var device ? device : null,
+            HasOneDevice = parsed.GetValue(_device) is "none",
             Label = parsed.GetValue(_label),
             Time = parsed.GetValue(_time) ?? [],
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),

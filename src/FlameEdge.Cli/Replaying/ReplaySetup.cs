@@ -149,7 +149,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             {
                 Fields = hasWindows ? values : [.. dataset.NumberFields],
                 States = dataset.States ?? [],
-                Device = options.Device ?? (dataset.DeviceFields is [var field] && columns.Has(field) ? field : null),
+                Device = options.Device
+                    ?? (dataset.DeviceFields is [var field] && columns.Has(field) && !options.HasOneDevice ? field : null),
             },
             hasWindows
         );

@@ -49,7 +49,7 @@ internal sealed class CellReader : IDisposable
         {
             while (_records.Read())
             {
-                if (_form.IsFilled(_records) && !_form.IsHead(_records) && skipped-- == 0)
+                if (_form.IsFilled(_records) && !_form.IsHead(_records) && !_form.IsSummary(_records) && skipped-- == 0)
                 {
                     return (string[]?)[.. Enumerable.Range(0, _form.Names.Count).Select(column => _records[column].ToString())];
                 }

@@ -87,12 +87,12 @@ internal sealed class CsvRows : RowTable
             throw new DatasetException($"a csv source needs {needed}");
         }
 
-        var isTimeNew = false;
+        TimeColumns? time = null;
         if (source.NeedsTime && source.Time.Count == 0)
         {
             var first = read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true, Ignored = [] }, source.Csv);
-            (var time, isTimeNew) = TimeColumn.Find(first);
-            source = source with { Time = [time] };
+            time = TimeColumns.Of(first, source, partColumn);
+            source = source with { Time = time.Names };
         }
 
         var columns = ColumnsOf(source, partColumn);
@@ -114,7 +114,7 @@ internal sealed class CsvRows : RowTable
             return Make(source, tables, rows, labels, found, null, [], found.Features, source.Scale, name, labels.Of(rows));
         }
 
-        TimeLine[] times = [.. files.Select(file => isTimeNew ? file.Line with { DependsOnRules = true } : file.Line)];
+        TimeLine[] times = [.. files.Select(file => time?.AddTo(file.Line) ?? file.Line)];
         found = times is [{ Clock: { } clock }, ..] ? found.With([.. source.Calendar.Select(clock.Feature)]) : found;
         var numbers = CsvNumbers.Of(source, tables, rows, times);
         return Make(
@@ -195,7 +195,9 @@ internal sealed class CsvRows : RowTable
     /// <inheritdoc/>
     public override DataReport Report(int[] rows)
     {
-        var notes = _tables.SelectMany(static table => table.Notes).Concat(_times.SelectMany(static line => line.Notes));
+        var notes = _tables
+            .SelectMany(static table => table.Notes.Concat(SummaryRows.NotesOf(table)))
+            .Concat(_times.SelectMany(static line => line.Notes));
         DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings.Distinct(), .. _numbers?.Warnings ?? []];
         return FileUnits.AddTo(Described(rows), _tables) with
         {

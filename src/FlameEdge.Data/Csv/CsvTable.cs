@@ -38,6 +38,9 @@ internal sealed class CsvTable
     // Reads the cells of the given ascending rows from the file again. Null after the rows have been reordered.
     private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
+    // Threads may compute this twice, and get the same result.
+    private int _sumRow = int.MinValue;
+
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
     {
         Path = path;
@@ -83,10 +86,16 @@ internal sealed class CsvTable
 
     /// <summary>True if <see cref="Models.Description.DataRules.Former"/> would give the table other names or numbers.</summary>
     public bool DependsOnRules =>
-        _hasOtherForms || _numbers.Values.Any(static column => column.IsYesNo) || _texts.Values.Any(static column => column.HasOtherForms);
+        _hasOtherForms
+        || SumRow >= 0
+        || _numbers.Values.Any(static column => column.IsYesNo)
+        || _texts.Values.Any(static column => column.HasOtherForms);
 
     /// <summary>True if several blanks count as one separator. A stated blank does not tell this.</summary>
     public bool IsAligned { get; }
+
+    /// <summary>True if rows between those of the table were passed over.</summary>
+    public bool IsSample { get; private set; }
 
     /// <summary>The path of the file.</summary>
     public string Path { get; }
@@ -213,6 +222,9 @@ internal sealed class CsvTable
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
+    /// <inheritdoc cref="SummaryRows.SumRowOf"/>
+    public int SumRow => _sumRow == int.MinValue ? _sumRow = HasFormerRules ? -1 : SummaryRows.SumRowOf(this) : _sumRow;
+
     /// <summary>The odd cells that many of these columns have.</summary>
     public SharedCells Shared => field ??= new(this);
 
@@ -323,6 +335,8 @@ internal sealed class CsvTable
         NumberColumn[] numbers = [.. _numbers.Values];
         TextColumn[] texts = [.. _texts.Values];
         var repeated = new OddCells();
+        var summaries = new OddCells();
+        IsSample = step > 1;
         var budget = ReadingBudget.Current;
         var nextCheck = 0L;
         var seen = 0L;
@@ -336,6 +350,12 @@ internal sealed class CsvTable
             if (form.IsHead(records))
             {
                 repeated.Add(records[0], records.Line);
+                continue;
+            }
+
+            if (form.IsSummary(records))
+            {
+                summaries.Add(records[0], records.Line);
                 continue;
             }
 
@@ -374,6 +394,11 @@ internal sealed class CsvTable
         foreach (var column in HasFormerRules ? [] : numbers)
         {
             column.ReadYesNo(_asked.Contains(column.Name));
+        }
+
+        if (summaries.Count > 0)
+        {
+            _notes.Add($"{Name:shown}:{summaries.Line}: this line sums up other rows, and is skipped. Such lines: {summaries.Count}.");
         }
 
         if (repeated.Count > 0)

@@ -43,7 +43,7 @@ internal static class FileNumbers
                 times?.Twins.ContainsKey(row) == true ? -1
                 : later is null ? row
                 : later[row]; // A repeated row is scored once.
-            values[at] = place < 0 || others.Contains(row) ? double.NaN : column[place];
+            values[at] = place < 0 || place == table.SumRow || others.Contains(row) ? double.NaN : column[place];
             if (last.Length > 0)
             {
                 last[at] = column[row];

@@ -137,7 +137,10 @@ internal static class FormFinder
             [.. names.Select((_, column) => UnitOf(layout, column, row))],
             [.. layout.Records.Skip(Math.Max(0, at)).Take(row - Math.Max(0, at)).Select(record => record.Cells)],
             notes
-        );
+        )
+        {
+            StartsWithDigits = SummaryRows.StartWithDigits(layout.Records.Skip(row).Select(static record => record.Cells)),
+        };
     }
 
     private static string[] Names(string path, CsvLayout layout, string[] header, int at)

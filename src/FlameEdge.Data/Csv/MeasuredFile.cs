@@ -93,7 +93,7 @@ internal sealed class MeasuredFile : IMeasuredRows
             ? [$"{Name}: there are no rows below the column names."]
             :
             [
-                .. _table.Notes.Select(note => note.Whole),
+                .. _table.Notes.Concat(SummaryRows.NotesOf(_table)).Select(note => note.Whole),
                 .. MarkNotes,
                 .. _others.Warnings(),
                 .. _timeNotes,
@@ -134,6 +134,7 @@ internal sealed class MeasuredFile : IMeasuredRows
         };
         var json = JsonRows.IsOne(path) ? JsonRows.Read(path, plain.Encoding) : null;
         var (spec, form) = json is null ? LearnedForm.Of(path, description, plain) : (plain, json.Form);
+        description = description with { Time = TimeColumns.For(description, path, form, json?.Cells ?? ReadCells(path, form)) };
         var present = new ColumnNames(form.Names);
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
@@ -216,7 +217,7 @@ internal sealed class MeasuredFile : IMeasuredRows
 
     /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
-    public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells();
+    public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells(_table.Path, _form);
 
     bool IMeasuredRows.IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
 
@@ -236,9 +237,9 @@ internal sealed class MeasuredFile : IMeasuredRows
         return description.Window is { IsOfFiles: true } or { IsRaw: true } || window?.Columns.Any(present.Has) == true ? window : null;
     }
 
-    private IEnumerable<IReadOnlyList<string>> ReadCells()
+    private static IEnumerable<IReadOnlyList<string>> ReadCells(string path, CsvForm form)
     {
-        using var reader = new CellReader(DataFolder.Everywhere, _table.Path, _form);
+        using var reader = new CellReader(DataFolder.Everywhere, path, form);
         while (reader.Read() is { } cells)
         {
             yield return cells;

@@ -83,7 +83,7 @@ internal sealed class SelectedRows
     private static int[]? Passing(SourceSpec source, CsvTable table)
     {
         var condition = new RowCondition(source, table);
-        if (condition.HoldsAlways)
+        if (condition.HoldsAlways && table.SumRow < 0)
         {
             return null;
         }
@@ -91,7 +91,7 @@ internal sealed class SelectedRows
         List<int> rows = [];
         for (var row = 0; row < table.Count; row++)
         {
-            if (condition.Holds(row))
+            if (row != table.SumRow && condition.Holds(row))
             {
                 rows.Add(row);
             }

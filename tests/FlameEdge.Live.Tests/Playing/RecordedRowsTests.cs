@@ -23,6 +23,9 @@ public sealed class RecordedRowsTests : IDisposable
     [InlineData("stamp", "yyyyMMddHHmm")]
     [InlineData("date,time", "yyyy-MM-dd','HH:mm:ss")]
     [InlineData("year,month,day,hour,minute", "yyyy','M','d','H','m")]
+    [InlineData("Date,Hour,Minute", "dd.MM.yyyy','H','m")]
+    [InlineData("Date,Time", "yyyyMMdd','Hmm")]
+    [InlineData("Time,Date", "h:mm tt','d MMMM yyyy")]
     [InlineData("ts", "seconds")]
     [InlineData("ts", "milliseconds")]
     [InlineData("time", "spreadsheet")]
@@ -84,7 +87,7 @@ public sealed class RecordedRowsTests : IDisposable
                     _ => $"{row},{TimeOf(row / 2):O},press-{row % 2},,{row % 7}",
                 }
             );
-        var options = Options(lines.Prepend("index,time,station,spare,oil"));
+        var options = Options(lines.Prepend("index,time,station,spare,oil")) with { HasOneDevice = true };
         using var rows = Open(options);
 
         var notes = string.Join('\n', RecordingRemarks.Of(rows, options));
@@ -94,7 +97,7 @@ public sealed class RecordedRowsTests : IDisposable
             "left out: 'index' (row number), 'station' (text)",
             "press.csv:12: column 'time' holds \"never\"",
             "press.csv:22: column 'oil' holds \"broken\"",
-            "add --device 'station'",
+            "played in the order of the file: 18",
             "no value: 'spare'",
             "1 of 'oil'",
             "Shorter than two days: press",

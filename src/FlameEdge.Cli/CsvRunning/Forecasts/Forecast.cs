@@ -116,7 +116,7 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
     {
         try
         {
-            var time = source.Time.Count > 0 ? source.Time : [TimeColumn.Find(Read([])).Name];
+            var time = source.Time.Count > 0 ? source.Time : TimeColumns.Of(Read([]), source, partColumn: null).Names;
             var table = Read(time);
             return WrittenClock.Of(table, time, TimeStamps.Of(table, time)) is { } clock
                 ? [.. clock.Seconds.Where(double.IsFinite).Select(static seconds => Math.Floor(seconds / TimeSpan.SecondsPerDay))]

@@ -42,7 +42,10 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         [
             .. Unused(rows).Where(at => SeriesTurns.IsId(names[at]) || rows.Table.Numbers(names[at]) is not { IsNumeric: true }),
         ];
-        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : series.Take(RowsLookedAt)).OrderBy(row => rows.Times[row.Row]).ToList();
+
+        // A row that repeats the time and the value of another one, with another remark, is no turn of a second series.
+        var distinct = series.Take(RowsLookedAt).DistinctBy(row => (rows.Times[row], rows.Labels is [var label, ..] ? label[row] : 0));
+        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : distinct).OrderBy(row => rows.Times[row.Row]).ToList();
         var found =
             from column in columns
             let values = start.Select(row => row.Cells[column]).Distinct(StringComparer.Ordinal).ToList()

@@ -39,6 +39,33 @@ internal static class SeriesTurns
     public static bool AreIn(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts) =>
         HaveOwnLevels(rows, order, counts) || AreWrittenTogether(rows.Times, order, counts);
 
+    /// <summary>True if each series has a steady rate, their rows follow each other closely, and a pause ends most periods.</summary>
+    public static bool AreWrittenTogether(double[] times, (int Row, int Series)[] order, Func<int, bool> counts)
+    {
+        var own = order
+            .Where(at => counts(at.Series))
+            .GroupBy(static at => at.Series, static at => at.Row, static (_, rows) => rows.ToArray())
+            .ToList();
+        var steps = Stretches.SortedSteps(times, own);
+        if (steps.Count < FewestTurns || !Stretches.AreSteady(steps))
+        {
+            return false;
+        }
+
+        var period = steps[steps.Count / 2];
+        var close = 0;
+        var pauses = 0;
+        foreach (var (before, after) in order.Zip(order.Skip(1)))
+        {
+            var step = times[after.Row] - times[before.Row];
+            var isTurn = before.Series != after.Series && (counts(before.Series) || counts(after.Series));
+            close += isTurn && step * Sooner < period ? 1 : 0;
+            pauses += step * 2 > period ? 1 : 0;
+        }
+
+        return close >= FewestTurns && pauses * 2L >= own.Max(static rows => rows.Length);
+    }
+
     private static bool HaveOwnLevels(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts)
     {
         var latest = new Dictionary<int, double>();
@@ -66,32 +93,5 @@ internal static class SeriesTurns
         }
 
         return turns >= FewestTurns && turns * 4L > count && toOwn * Nearer < toOther;
-    }
-
-    // Each series has a steady rate. Rows of different series follow each other closely, and a long pause ends most periods.
-    private static bool AreWrittenTogether(double[] times, (int Row, int Series)[] order, Func<int, bool> counts)
-    {
-        var own = order
-            .Where(at => counts(at.Series))
-            .GroupBy(static at => at.Series, static at => at.Row, static (_, rows) => rows.ToArray())
-            .ToList();
-        var steps = Stretches.SortedSteps(times, own);
-        if (steps.Count < FewestTurns || !Stretches.AreSteady(steps))
-        {
-            return false;
-        }
-
-        var period = steps[steps.Count / 2];
-        var close = 0;
-        var pauses = 0;
-        foreach (var (before, after) in order.Zip(order.Skip(1)))
-        {
-            var step = times[after.Row] - times[before.Row];
-            var isTurn = before.Series != after.Series && (counts(before.Series) || counts(after.Series));
-            close += isTurn && step * Sooner < period ? 1 : 0;
-            pauses += step * 2 > period ? 1 : 0;
-        }
-
-        return close >= FewestTurns && pauses * 2L >= own.Max(static rows => rows.Length);
     }
 }

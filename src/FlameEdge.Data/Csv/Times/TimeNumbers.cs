@@ -15,13 +15,16 @@ internal static class TimeNumbers
     // A spreadsheet writes a day of its first year for a missing date.
     private const double LastWrongDay = 366;
 
+    // A day number with five decimals moves in steps of 0.864 s.
+    private const double LeastStep = 0.8;
+
     private static readonly double[] s_units = [1, 1e3, 1e6, 1e9];
 
     // The factors that extend yyyyMMdd, yyyyMMddHH, yyyyMMddHHmm and yyyyMMddHHmmss to the longest form.
     private static readonly double[] s_lacking = [1e6, 1e4, 1e2, 1];
 
     /// <summary>Converts each number to seconds. Numbers of no known format are taken as seconds.</summary>
-    public static double[] Of(double[] values) => OfStamps(values) ?? OfDays(values, LastWrongDay);
+    public static double[] Of(double[] values) => OfStamps(values) ?? OfRoundedDays(values);
 
     /// <summary>The seconds of dates such as 2026020213, and of times since 1970; null for other numbers.</summary>
     public static double[]? OfStamps(double[] values) => OfDates(values) ?? OfEpoch(values);
@@ -30,7 +33,7 @@ internal static class TimeNumbers
     public static WrittenClock? ClockOf(double[] values) =>
         OfDates(values) is { } dates ? new(dates)
         : OfEpoch(values) is { } seconds ? new(seconds, IsUtc: true)
-        : OfDays(values, LastWrongDay) is var days && days != values
+        : OfRoundedDays(values) is var days && days != values
             ? new(Array.ConvertAll(days, static time => time - (FirstDay * TimeSpan.SecondsPerDay)))
         : null;
 
@@ -51,6 +54,9 @@ internal static class TimeNumbers
         year is >= 1 and < 10_000 && month is >= 1 and < 13 && day >= 1 && (int)day <= DateTime.DaysInMonth((int)year, (int)month)
             ? (new DateTime((int)year, (int)month, (int)day, 0, 0, 0, DateTimeKind.Utc) - DateTime.UnixEpoch).TotalSeconds
             : double.NaN;
+
+    /// <summary>True for a spreadsheet's number of a day from 1970 to 2100.</summary>
+    public static bool IsDay(double value) => value is >= FirstDay and <= LastDay;
 
     private static double[]? OfDates(double[] values)
     {
@@ -103,7 +109,15 @@ internal static class TimeNumbers
         return isDays ? Array.ConvertAll(values, static value => Math.Round(value * TimeSpan.SecondsPerDay, 3)) : values;
     }
 
-    private static bool IsDay(double value) => value is >= FirstDay and <= LastDay;
+    // With five or six decimals, 06:00 may be 05:59:59.97. Only rows that are less than a second apart keep their fractions.
+    private static double[] OfRoundedDays(double[] values)
+    {
+        var seconds = OfDays(values, LastWrongDay);
+        return
+            seconds == values || seconds.Zip(seconds.Skip(1)).Any(static pair => Math.Abs(pair.Second - pair.First) is > 0 and < LeastStep)
+            ? seconds
+            : Array.ConvertAll(seconds, Math.Round);
+    }
 
     // Returns the units per second of a time since 1970, or 0 if the number is not such a time.
     private static double UnitOf(double value)

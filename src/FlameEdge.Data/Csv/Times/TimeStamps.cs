@@ -27,6 +27,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     /// <summary>True if the texts are ranges, of which the start counts.</summary>
     public bool AreRanges { get; init; }
 
+    /// <summary>How the last of several columns writes the time of day; null to join their cells with blanks.</summary>
+    public ClockForm? Clock { get; init; }
+
     /// <summary>How a date was read, if all rows also allow another order of day and month; otherwise null.</summary>
     public string? Guess { get; init; }
 
@@ -44,10 +47,30 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             throw CsvFaults.NoColumn(table, column);
         }
 
-        NumberColumn[] numbers = [.. columns.Select(table.Numbers).OfType<NumberColumn>().Where(static column => column.IsNumeric)];
-        return numbers.Length < columns.Count ? OfTexts(table, columns, usual)
+        NumberColumn[] numbers = [.. columns.Select(table.Numbers).OfType<NumberColumn>()];
+        return AreTexts(table, columns) ? OfTexts(table, columns, usual)
             : numbers is [var only] ? OfNumbers(table, only)
             : new([.. Enumerable.Range(0, table.Count).Select(row => OfParts(numbers, row))], DependsOnRules: false);
+    }
+
+    /// <summary>False if the time is one number, or if it is year, month and so on as numbers.</summary>
+    public static bool AreTexts(CsvTable table, IReadOnlyList<string> columns)
+    {
+        // 20260302 is a whole date, and 1330 is a whole time of day. Whole days of a spreadsheet may be seconds too, unless their name tells.
+        return !columns.All(column => table.Numbers(column) is { IsNumeric: true })
+            || (columns is [var only] && !table.HasFormerRules && JoinedTime.IsNamed(only, ["date", "datum"]) && AreWholeDays(only))
+            || (columns.Count > 1 && AreMostAbove(columns[0], 9999))
+            || (columns.Count == 4 && AreMostAbove(columns[^1], 24));
+
+        bool AreWholeDays(string column) =>
+            table
+                .Numbers(column)
+                ?.Values.ToArray()
+                .Where(double.IsFinite)
+                .All(static day => double.IsInteger(day) && TimeNumbers.IsDay(day)) == true;
+
+        bool AreMostAbove(string column, double limit) =>
+            table.Numbers(column) is { } numbers && numbers.Values.ToArray().Count(value => value > limit) * 2L > numbers.Numbers;
     }
 
     /// <summary>
@@ -57,7 +80,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     public double[] OfMore(CsvTable table, IReadOnlyList<string> columns)
     {
         TextColumn[] texts = [.. columns.Select(table.Texts).OfType<TextColumn>()];
-        return [.. Enumerable.Range(0, table.Count).Select(row => SecondsOf(TextOf(texts, row), Order))];
+        return [.. Enumerable.Range(0, table.Count).Select(row => SecondsOf(TextOf(texts, row, Clock), Order))];
     }
 
     /// <summary>Converts a text of this file to seconds, using the given date order. Returns NaN if the text is not a time.</summary>
@@ -100,9 +123,19 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             : $"column '{name:shown}' holds no time";
     }
 
-    /// <summary>A row's cells in the columns of its time, with blanks between them.</summary>
-    public static string TextOf(TextColumn[] texts, int row) =>
-        texts is [var only] ? only.Distinct[only.Code(row)] : string.Join(' ', texts.Select(column => column.Distinct[column.Code(row)]));
+    /// <summary>A row's cells in the columns of its time, as one text.</summary>
+    /// <param name="clock">The form of the time of day; null for the cells as they are, with blanks between them.</param>
+    public static string TextOf(TextColumn[] texts, int row, ClockForm? clock = null)
+    {
+        if (texts is [var only])
+        {
+            var cell = only.Distinct[only.Code(row)];
+            return clock is not null && cell.Length == "46083".Length ? JoinedTime.DayOf(cell) ?? cell : cell;
+        }
+
+        var cells = Array.ConvertAll(texts, column => column.Distinct[column.Code(row)]);
+        return clock is { } form ? JoinedTime.Of(cells, form) : string.Join(' ', cells);
+    }
 
     private static TimeStamps OfNumbers(CsvTable table, NumberColumn column)
     {
@@ -115,14 +148,16 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     private static double OfParts(NumberColumn[] parts, int row)
     {
         double Part(int at, double missing) => at < parts.Length ? parts[at].Values[row] : missing;
-        return TimeNumbers.OfDay(Part(0, 0), Part(1, 1), Part(2, 1)) + (Part(3, 0) * 3600) + (Part(4, 0) * 60) + Part(5, 0);
+        var day = TimeNumbers.OfDay(JoinedTime.YearOf(Part(0, 0)), Part(1, 1), Part(2, 1));
+        return day + (Part(3, 0) * 3600) + (Part(4, 0) * 60) + Part(5, 0);
     }
 
     private static TimeStamps OfTexts(CsvTable table, IReadOnlyList<string> columns, DateOrder? usual)
     {
         // The method Of has checked that the table has these columns.
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)];
-        var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row)).Distinct());
+        ClockForm? clock = table.HasFormerRules ? null : JoinedTime.FormOf(texts);
+        var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row, clock)).Distinct());
         var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
         var monthFirst = new double[table.Count];
         var dayFirst = new double[table.Count];
@@ -130,7 +165,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         var isRewritten = false;
         for (var row = 0; row < table.Count; row++)
         {
-            var text = TextOf(texts, row);
+            var text = TextOf(texts, row, clock);
             if (!known.TryGetValue(text, out var times))
             {
                 var (plain, more) = table.HasFormerRules ? (text, 0) : TimeTexts.Plain(text, isRange);
@@ -141,7 +176,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
                     isRewritten |= !double.IsNaN(day);
                 }
 
-                isRewritten |= plain != text;
+                isRewritten |= plain != TextOf(texts, row);
                 known.Add(text, times = (MonthFirst(plain) + more, day + more, MonthFirst(TimeTexts.WithYearFirst(plain)) + more));
             }
 
@@ -160,6 +195,14 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             _ => null,
         };
         best = asUsual is not null && Fit(asUsual).CompareTo(Fit(best)) <= 0 ? asUsual : best;
+        if (!table.HasFormerRules && FirstAfternoon(best) is >= 0 and var afternoon)
+        {
+            throw SourceFile.Fault(
+                table.Place(afternoon),
+                "the hours run from 1 to 12 and start again on the same day; export the times with AM and PM, or with hours from 0 to 23"
+            );
+        }
+
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
             var order =
@@ -171,6 +214,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             {
                 Order = order,
                 AreRanges = isRange,
+                Clock = clock,
                 Guess = guess,
             };
         }
@@ -180,6 +224,20 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             table.Place(odd),
             $"{Fault(table, columns, odd)}; write times like 2025-01-31 14:05, or name other columns under 'time'"
         );
+    }
+
+    // The first row at which a clock of twelve hours without AM and PM steps from 12 back to 1; -1 for other clocks.
+    private static int FirstAfternoon(double[] times)
+    {
+        static double HoursOf(double time) => Math.Floor(time / TimeSpan.SecondsPerHour);
+
+        // Recordings of several machines may each last from 1 to 12 on one day.
+        var known = times.Where(double.IsFinite).Select(HoursOf);
+        var isTwelve =
+            known.All(static hours => hours % 24 is >= 1 and <= 12) && known.DefaultIfEmpty().Max() - known.FirstOrDefault() >= 12;
+        return Enumerable
+            .Range(0, isTwelve ? times.Length : 0)
+            .FirstOrDefault(row => row > 0 && HoursOf(times[row]) % 24 == 1 && HoursOf(times[row - 1]) == HoursOf(times[row]) + 11, -1);
     }
 
     private static string? GuessOf(TextColumn[] texts, double[] best, double[] other)

@@ -129,10 +129,15 @@ internal static partial class TimeTexts
     public static string? WithYearFirst(string text) =>
         text is [_, _, '-' or '/' or '.', _, _, '-' or '/' or '.', _, _, .. "" or [' ' or ',' or 'T', ..]] ? $"20{text}" : null;
 
-    // Gives 02 03 2026 its slashes, and 13/03/26 00 its minutes.
+    // Gives 02 03 2026 its slashes, 13/03/26 00 its minutes, and 13/03/26 06.30 its colon.
     private static string Completed(string text)
     {
         var dated = text is [_, ' ', ..] or [_, _, ' ', ..] ? DateWithBlanks().Replace(text, "${first}/${second}/") : text;
+        if (dated is [.., '.', _, _] && DottedClock().Match(dated) is { Success: true } clock)
+        {
+            return dated[..clock.Index] + clock.Value.Replace('.', ':');
+        }
+
         return dated is [.., ' ', _] or [.., ' ' or 'T', _, _] && DateAndHour().IsMatch(dated) ? $"{dated}:00" : dated;
     }
 
@@ -190,6 +195,9 @@ internal static partial class TimeTexts
 
     [GeneratedRegex("^[0-9]{1,4}[./-][0-9]{1,2}[./-][0-9]{1,4}[ T][0-9]{1,2}$", Options, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex DateAndHour();
+
+    [GeneratedRegex(@"(?<=[./-][0-9]{2,4},?[ T])[0-9]{1,2}(\.[0-5][0-9]){1,2}$", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex DottedClock();
 
     [GeneratedRegex(@":[0-9]{2}(\.[0-9]+)?\s*(Z|[+-][0-9]{2}(:?[0-9]{2})?)$", Options, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Offset();

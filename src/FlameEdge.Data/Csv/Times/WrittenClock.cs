@@ -17,7 +17,7 @@ internal sealed partial record WrittenClock(double[] Seconds, bool IsUtc = false
     /// <summary>Reads the clock; null if the times have no date, such as seconds since a start.</summary>
     /// <param name="stamps">The times in these columns.</param>
     public static WrittenClock? Of(CsvTable table, IReadOnlyList<string> columns, TimeStamps stamps) =>
-        !columns.All(column => table.Numbers(column) is { IsNumeric: true }) ? OfTexts(table, columns, stamps)
+        TimeStamps.AreTexts(table, columns) ? OfTexts(table, columns, stamps)
         : columns is [var only] && table.Numbers(only) is { } numbers ? TimeNumbers.ClockOf(numbers.Values.ToArray())
         : columns.Count >= PartsOfDate ? new(stamps.Seconds)
         : null;
@@ -48,7 +48,7 @@ internal sealed partial record WrittenClock(double[] Seconds, bool IsUtc = false
     private static WrittenClock? OfTexts(CsvTable table, IReadOnlyList<string> columns, TimeStamps stamps)
     {
         TextColumn[] texts = [.. columns.Select(table.Texts).OfType<TextColumn>()];
-        var cells = Enumerable.Range(0, table.Count).Select(row => TimeStamps.TextOf(texts, row));
+        var cells = Enumerable.Range(0, table.Count).Select(row => TimeStamps.TextOf(texts, row, stamps.Clock));
         var times = cells.Where((_, row) => double.IsFinite(stamps.Seconds[row]));
         if (times.Select(text => TimeTexts.Plain(text, stamps.AreRanges).Text).FirstOrDefault() is not { } first)
         {

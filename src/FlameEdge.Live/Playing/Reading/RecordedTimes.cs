@@ -20,8 +20,6 @@ internal sealed class RecordedTimes
     private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay,
         SetSeconds = 10 * UnsetSeconds;
 
-    private static readonly string[] s_parts = ["year", "month", "day", "hour", "minute", "second"];
-
     private readonly TimeStamps _stamps;
     private readonly TimeFormat? _format;
     private readonly double[]? _numbers;
@@ -32,16 +30,19 @@ internal sealed class RecordedTimes
     /// <param name="sample">Rows from all over the file, with all columns as numbers and as texts.</param>
     /// <param name="named">The columns of the time; empty to find them.</param>
     /// <param name="format">The format of the times; null to find it.</param>
+    /// <param name="used">The columns that have another meaning.</param>
     /// <exception cref="DatasetException">There is no such column, or it holds no times.</exception>
-    public RecordedTimes(CsvTable sample, IReadOnlyList<string> named, TimeFormat? format = null)
+    public RecordedTimes(CsvTable sample, IReadOnlyList<string> named, TimeFormat? format = null, IEnumerable<string>? used = null)
     {
         _format = format;
-        Columns = format?.Find(sample, named) ?? (named.Count > 0 ? [.. named.Select(sample.NameLike)] : Find(sample));
+        var found = format is null && named.Count == 0 ? TimeColumns.Find(sample, used ?? []) ?? throw Lack(sample) : null;
+        Columns = format?.Find(sample, named) ?? found?.Names ?? [.. named.Select(sample.NameLike)];
+        Note = found?.Note?.Whole;
         _stamps = format is null ? TimeStamps.Of(sample, Columns) : new(format.SecondsOf(sample, Columns), DependsOnRules: false);
-        _isText = format is not null || Columns.Any(column => sample.Numbers(column)?.IsNumeric != true);
+        _isText = format is not null || TimeStamps.AreTexts(sample, Columns);
         _numbers = !_isText && Columns is [var only] ? sample.Numbers(only)?.Values.ToArray() : null;
         var first = TextOf(sample, Math.Max(0, Array.FindIndex(_stamps.Seconds, double.IsFinite)));
-        if (format is null && _isText && IsTimeOfDay(first))
+        if (format is null && _isText && JoinedTime.IsClock(first))
         {
             throw SourceFile.Fault(
                 sample.Path,
@@ -62,6 +63,9 @@ internal sealed class RecordedTimes
     /// <summary>The columns that make the time.</summary>
     public IReadOnlyList<string> Columns { get; }
 
+    /// <inheritdoc cref="TimeColumns.Note"/>
+    public string? Note { get; }
+
     /// <summary>True if the times name no zone.</summary>
     public bool IsLocal { get; }
 
@@ -81,50 +85,18 @@ internal sealed class RecordedTimes
             ? DateTimeOffset.UnixEpoch.AddTicks((long)Math.Round(seconds * TimeSpan.MicrosecondsPerSecond) * TimeSpan.TicksPerMicrosecond)
             : null;
 
-    private static string[] Find(CsvTable sample)
-    {
-        string[] found = [.. TimeColumn.All(sample).Select(static column => column.Name)];
-        var clock = Array.Find(found, column => IsTimeOfDay(FirstOf(sample, column)));
-        if (Array.Find(found, column => !IsTimeOfDay(FirstOf(sample, column))) is { } date)
-        {
-            var hasHours =
-                FirstOf(sample, date).Contains(':', StringComparison.Ordinal) || FirstOf(sample, date).Length > "yyyy-MM-dd".Length;
-            return clock is null || hasHours ? [date] : [date, clock];
-        }
-
-        if (s_parts.TakeWhile(sample.Has).Select(sample.NameLike).ToArray() is [_, _, _, ..] parts)
-        {
-            return parts;
-        }
-
-        var counted = sample
-            .NumericColumns.OrderBy(static column => column.Index)
-            .FirstOrDefault(static column =>
-                (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber
-            );
-        return (clock ?? counted?.Name) is { } name
-            ? [name]
-            : throw SourceFile.Fault(
-                sample.Path,
-                "no column holds times; write times like 2025-01-31 14:05, add --time-format, or name the column with --time"
-            );
-    }
-
-    private static string FirstOf(CsvTable sample, string column) =>
-        sample.Texts(column)?.Distinct.FirstOrDefault(static text => text.Length > 0) ?? string.Empty;
-
-    private static bool IsTimeOfDay(string text) =>
-        text.IndexOf(':', StringComparison.Ordinal) is 1 or 2
-        && text.AsSpan().Count('/') == 0
-        && text.Length <= "hh:mm:ss.fffffff".Length
-        && !text.Contains('-', StringComparison.Ordinal);
+    private static DatasetException Lack(CsvTable sample) =>
+        SourceFile.Fault(
+            sample.Path,
+            "no column holds times; write times like 2025-01-31 14:05, add --time-format, or name the column with --time"
+        );
 
     private bool IsDigitsOfDate(string first) =>
         _stamps.Seconds.Where(double.IsFinite).Select(TimeOf).FirstOrDefault() is { } time
         && first.StartsWith(time.ToString("yyyyMMdd", CultureInfo.InvariantCulture), StringComparison.Ordinal);
 
     private string TextOf(CsvTable table, int row) =>
-        string.Join(' ', Columns.Select(table.Texts).OfType<TextColumn>().Select(column => column.Distinct[column.Code(row)]));
+        TimeStamps.TextOf([.. Columns.Select(table.Texts).OfType<TextColumn>()], row, _stamps.Clock);
 
     private double[] SecondsOf(CsvTable part)
     {

@@ -18,10 +18,6 @@ internal sealed class RecordingFile
     // 0, 1 and an empty cell.
     private const int FewTexts = 3;
 
-    // A column with more texts names devices only if --device chooses it.
-    private const int MaxDevices = 256;
-
-    private static readonly string[] s_deviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
     private static readonly string[] s_labelWords = ["label", "anomaly", "fault", "failure"];
 
     private readonly RecordingOptions _options;
@@ -48,15 +44,15 @@ internal sealed class RecordingFile
         (var sample, _form) = CsvTable.Sample(DataFolder.Everywhere, path, all, options.Csv, step);
         Notes = [.. sample.Notes.Select(static note => note.Whole)];
         Label = Required(sample, options.Label) ?? (IsMade ? null : LabelColumn.Find(sample, options, Notes));
-        Times = new(sample, options.Time, options.TimeFormat);
-        Device = Required(sample, options.Device) ?? (IsMade ? null : FindDevice(sample));
+        Times = new(sample, options.Time, options.TimeFormat, [options.Label ?? string.Empty, options.Device ?? string.Empty]);
+        Notes.AddRange(Times.Note is { } note ? [note] : []);
+        Device = Required(sample, options.Device) ?? (IsMade || options.HasOneDevice ? null : FindDevice(sample, cancellationToken));
         Qualities = QualityColumn.AllIn(sample, Free(sample).Except(options.Fields.Concat(options.States ?? []), StringComparer.Ordinal));
         States = options.States is { } named
             ? [.. named.Select(name => sample.Has(name) ? new FieldTrace(name) : throw CsvFaults.NoColumn(sample, name))]
             : [.. Free(sample).Where(_ => options.Fields.Count == 0).Select(name => StateOf(sample, name)).OfType<FieldTrace>()];
         Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
         YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
-        DeviceGuess = Device is null && !IsMade ? DeviceColumns(sample).FirstOrDefault() : null;
         if (
             options.Fields.Count == 0
             && Label is null
@@ -84,12 +80,6 @@ internal sealed class RecordingFile
 
     /// <summary>The column that names devices; null for none.</summary>
     public string? Device { get; }
-
-    /// <summary>A column that may name devices, if none was given; otherwise null.</summary>
-    public string? DeviceGuess { get; }
-
-    /// <summary>True if the guessed column also has a name such as <c>device</c>.</summary>
-    public bool NamesDevices => DeviceGuess is { } column && HasWord(column, s_deviceWords);
 
     /// <summary>The column that marks faults; null for none.</summary>
     public string? Label { get; }
@@ -141,8 +131,6 @@ internal sealed class RecordingFile
 
     private static bool HasWord(string column, string[] words) =>
         Array.Exists(words, word => column.Split(' ', '_', '-', '.').Contains(word, StringComparer.OrdinalIgnoreCase));
-
-    private static bool AreWhole(NumberColumn column) => Array.TrueForAll(column.Values.ToArray(), double.IsInteger);
 
     private static string? Required(CsvTable sample, string? column) =>
         column is null ? null
@@ -221,27 +209,21 @@ internal sealed class RecordingFile
         return [.. columns[null].Select(column => NumbersOf(sample, column.Name))];
     }
 
-    private string? FindDevice(CsvTable sample)
+    private string? FindDevice(CsvTable sample, CancellationToken cancellationToken)
     {
-        var found = DeviceColumns(sample)
-            .Except(_options.Fields, StringComparer.Ordinal)
-            .FirstOrDefault(name =>
-                DeviceKeys.IsKey(name)
-                && (sample.Numbers(name) is not { IsNumeric: true } || name.EndsWith("id", StringComparison.OrdinalIgnoreCase))
-            );
+        var free = Free(sample).Except([.. _options.Fields, .. _options.States ?? []], StringComparer.Ordinal).ToList();
+        var found = DeviceColumn.Find(sample, free, Times, (columns, take) =>
+            CsvTable.ReadParts(Path, columns, _options.Csv, _form, _rowsOfPart, part =>
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                take(part);
+            })
+        );
         if (found is not null)
         {
-            Notes.Add($"{Name}: column '{found}' names the devices.");
+            Notes.Add($"{Name}: column '{found}' names the devices. To play the file as one device, add --device none.");
         }
 
         return found;
     }
-
-    private IEnumerable<string> DeviceColumns(CsvTable sample) =>
-        sample
-            .Columns.Where(name =>
-                name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MaxDevices
-            )
-            .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
-            .OrderByDescending(static name => HasWord(name, s_deviceWords));
 }

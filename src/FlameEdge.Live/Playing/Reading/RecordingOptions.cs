@@ -7,13 +7,16 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <param name="Paths">CSV files, also packed as <c>.gz</c>.</param>
 internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
 {
-    /// <summary>The column that names each row's device; null if each file is one device.</summary>
+    /// <summary>The column that names each row's device; null to find it.</summary>
     public string? Device { get; init; }
+
+    /// <summary>True if each file is one device, whatever its columns hold.</summary>
+    public bool HasOneDevice { get; init; }
 
     /// <summary>The column that marks known faults; null for none.</summary>
     public string? Label { get; init; }
 
-    /// <summary>The columns of a row's time; empty to use the first columns that hold times.</summary>
+    /// <summary>The columns of a row's time; empty to find them.</summary>
     public IReadOnlyList<string> Time { get; init; } = [];
 
     /// <summary>The format of the times; null to find it.</summary>

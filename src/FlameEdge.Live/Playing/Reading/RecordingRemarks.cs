@@ -55,14 +55,7 @@ internal static class RecordingRemarks
 
         if (rows.Devices.Sum(static device => device.SameTimes) is > 0 and var same)
         {
-            var guess = rows.Files.Select(static file => file.DeviceGuess).OfType<string>().FirstOrDefault();
-            yield return $"Rows with the time of another row and other values are played in the order of the file: {same}."
-                + (guess is null ? string.Empty : $" If column '{guess}' names devices, add --device '{guess}'.");
-        }
-        else if (rows.Files.FirstOrDefault(static file => file.NamesDevices) is { } file)
-        {
-            yield return $"{file.Name} counts as one device. If column '{file.DeviceGuess}' names devices, "
-                + $"add --device '{file.DeviceGuess}'.";
+            yield return $"Rows with the time of another row and other values are played in the order of the file: {same}.";
         }
     }
 

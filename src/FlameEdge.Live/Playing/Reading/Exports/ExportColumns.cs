@@ -36,7 +36,13 @@ internal sealed class ExportColumns
         Entity = IsInflux && options.Device is null ? Array.IndexOf(_names, "entity_id") : -1;
         Devices = options.Device is { } device
             ? [Array.IndexOf(_names, known.Like(device))]
-            : [.. Enumerable.Range(0, _names.Length).Except([Tag, Value, Label]).Where(at => Entity < 0 && MayNameDevices(_names[at]))];
+            :
+            [
+                .. Enumerable
+                    .Range(0, _names.Length)
+                    .Except([Tag, Value, Label])
+                    .Where(at => Entity < 0 && !options.HasOneDevice && MayNameDevices(_names[at])),
+            ];
     }
 
     public int Tag { get; }

@@ -1,0 +1,44 @@
+using FlameEdge.Data.Csv;
+using FlameEdge.Files;
+using FlameEdge.Models.Loading.Csv;
+
+namespace FlameEdge.Tests.Data;
+
+/// <summary>Lines of totals and averages, as a spreadsheet has them below its rows.</summary>
+public class SummaryRowsTests : TimedFiles
+{
+    [Theory]
+    [InlineData(78, 12)]
+    [InlineData(77, 13)]
+    public void A_last_line_of_sums_without_a_word_is_not_learned_or_scored(int last, int kept)
+    {
+        var rows = Enumerable.Range(1, 12).Select(static level => $"{level % 5},{level}").Append($"3,{last}");
+        var source = Source(rows, "heat,level") with { Ahead = null, Lags = [] };
+
+        var model = Models.Description.DataDescription.Of([Loader.Survey(Dataset(source))]);
+        var file = MeasuredFile.Read(source.Paths[0], model);
+
+        Assert.Equal(kept, Loader.Load(Dataset(source)).Count);
+        Assert.Equal(kept, file.Measured!.Values.ToArray().Count(double.IsFinite));
+        Assert.Equal(kept == 12, Warnings(source).Contains(":14: this line sums up other rows", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("2026-03-02 10:00", "Total,30,", 0)]
+    [InlineData("7", "\"Sum:\",30,4|AVERAGE,3,1", 0)]
+    [InlineData("02.03.2026", ",,|Min,1,1|Max,5,1|Mittelwert,3,1", 0)]
+    [InlineData("press", "Total,30,", 0)]
+    [InlineData("good", "average,3,", 1)]
+    [InlineData("L1", "total,30,4", 1)]
+    [InlineData("7", "max,3,worn", 1)]
+    public void They_are_skipped_with_a_note_unless_the_word_may_be_a_name(string first, string lines, int kept)
+    {
+        var path = Write("log.csv", $"a,b,c\n{string.Concat(Enumerable.Repeat($"{first},3,1\n", 10))}{lines.Replace('|', '\n')}\n");
+
+        var table = CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new());
+
+        Assert.Equal(10 + kept, table.Count);
+        Assert.Equal(10 + kept, table.CellsOf(Enumerable.Range(0, 20)).Count());
+        Assert.Equal(1 - kept, table.Notes.Count(static note => note.Whole.Contains("sums up other rows", StringComparison.Ordinal)));
+    }
+}
