@@ -133,7 +133,8 @@ internal static partial class JoinedTime
 
     // Spreadsheets and databases put their first day before a time of day.
     [GeneratedRegex(
-        @"^((1899-12-3[01]|1900-01-01|30[./]12[./]1899|12/30/1899)[ T])?(?<clock>[0-9]{1,2}((:[0-9]{2}){1,2}([.,][0-9]+)?( ?[AP]M)?| ?[AP]M)"
+        @"^((1899-12-3[01]|1900-01-01|30[./]12[./]1899|12/30/1899)[ T])?"
+            + @"(?<clock>[0-9]{1,2}((:[0-9]{2}){1,2}([.,][0-9]+)?( ?[AP]M)?| ?[AP]M)"
             + @"(Z| ?[-+\u2013] ?[0-9]{1,2}(:?[0-9]{2}){0,2})?( [A-Z]{2,5})?)$",
         Options,
         matchTimeoutMilliseconds: 10_000

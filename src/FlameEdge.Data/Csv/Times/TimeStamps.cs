@@ -56,7 +56,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     /// <summary>False if the time is one number, or if it is year, month and so on as numbers.</summary>
     public static bool AreTexts(CsvTable table, IReadOnlyList<string> columns)
     {
-        // 20260302 is a whole date, and 1330 is a whole time of day. Whole days of a spreadsheet may be seconds too, unless their name tells.
+        // 20260302 is a whole date, and 1330 is a whole time of day. Only its name tells 46083 from a count of seconds.
         return !columns.All(column => table.Numbers(column) is { IsNumeric: true })
             || (columns is [var only] && !table.HasFormerRules && JoinedTime.IsNamed(only, ["date", "datum"]) && AreWholeDays(only))
             || (columns.Count > 1 && AreMostAbove(columns[0], 9999))
