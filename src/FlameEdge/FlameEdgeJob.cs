@@ -65,17 +65,24 @@ public static class FlameEdgeJob
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="rounds">The rounds of a linear model, which is then learned in place of trees; null for trees.</param>
     /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
-    public static JobSpec FromCsv(IEnumerable<string> files, string label, int? rounds = null, string? encoding = null)
+    public static JobSpec FromCsv(
+        IEnumerable<string> files,
+        string label,
+        int? rounds = null,
+        string? encoding = null,
+        IEnumerable<string>? categories = null
+    )
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentOutOfRangeException.ThrowIfLessThan(rounds ?? 1, 1, nameof(rounds));
         var linear = new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds ?? CsvJob.NetworkRounds };
         return rounds is null
-            ? (OpenJob.Of(linear with { Model = new() { Kind = ModelSpec.TreesKind } }, encoding) with { Former = linear }).Job
-            : (OpenJob.Of(linear, encoding) with { ChoosesTraining = false }).Job;
+            ? (OpenJob.Of(linear with { Model = new() { Kind = ModelSpec.TreesKind } }, encoding, categories) with { Former = linear }).Job
+            : (OpenJob.Of(linear, encoding, categories) with { ChoosesTraining = false }).Job;
     }
 
     /// <summary>
@@ -89,15 +96,22 @@ public static class FlameEdgeJob
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="model">The model to learn. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
     /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
     /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
     /// <exception cref="TopologyException">The model's settings do not fit its kind.</exception>
-    public static JobSpec FromCsv(IEnumerable<string> files, string label, ModelSpec model, string? encoding = null)
+    public static JobSpec FromCsv(
+        IEnumerable<string> files,
+        string label,
+        ModelSpec model,
+        string? encoding = null,
+        IEnumerable<string>? categories = null
+    )
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentNullException.ThrowIfNull(model);
-        return OpenJob.Of(new(PathsOf(files), label, model), encoding).Job;
+        return OpenJob.Of(new(PathsOf(files), label, model), encoding, categories).Job;
     }
 
     /// <summary>Creates a job that learns to predict a column of rows that your code gives.</summary>

@@ -81,6 +81,29 @@ public sealed class RowFloorTests : TemporaryFiles
     }
 
     [Fact]
+    public void A_category_beside_the_found_columns_names_only_texts_of_five_rows()
+    {
+        var dataset = DatasetOf([.. Rows(4, "#,#,Adler,ok"), .. Rows(5, "#,#,steel,ok"), .. Rows(30, "#,#,brass,worn")]);
+        dataset = dataset with { Source = dataset.Source! with { Features = [], Categories = ["material"] } };
+
+        Assert.Equal(["brass", "steel"], DescriptionOf(dataset).Features[^1].Values!);
+        Assert.DoesNotContain("Adler", TextOf(dataset), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_stored_description_with_two_spellings_of_a_class_keeps_them_apart()
+    {
+        var dataset = DatasetOf([.. Rows(6, "#,#,steel,OK"), .. Rows(7, "#,#,steel,ok"), .. Rows(8, "#,#,brass,worn")]);
+        var stored = DescriptionOf(dataset) with { Classes = ["OK", "ok", "worn"] };
+
+        Assert.Equal([6, 7, 8], Counts(_loader.Load(dataset, stored).Rows));
+        Assert.Equal([13, 8], Counts(Load(dataset)));
+
+        static IEnumerable<int> Counts(Dataset rows) =>
+            rows.Labels.ToArray().CountBy(static label => label).Select(static one => one.Value);
+    }
+
+    [Fact]
     public void Rows_are_counted_after_the_jobs_conditions()
     {
         var dataset = DatasetOf(Rows(50, "#,#,steel,ok"));

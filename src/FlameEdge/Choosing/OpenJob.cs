@@ -27,9 +27,13 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
     public JobSpec Job => Made with { Origin = this };
 
     /// <summary>Makes the job. Trees end when they stop improving.</summary>
+    /// <param name="categories">The columns of texts that the program names; null to choose them.</param>
     /// <exception cref="TopologyException">The job is invalid.</exception>
-    public static OpenJob Of(CsvJob plan, string? encoding = null) =>
-        new(plan, (plan with { EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null }).Read(encoding));
+    public static OpenJob Of(CsvJob plan, string? encoding = null, IEnumerable<string>? categories = null)
+    {
+        plan = plan with { EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null, Categories = [.. categories ?? []] };
+        return new(plan, plan.Read(encoding)) { ChoosesCategories = categories is null };
+    }
 
     /// <summary>Reads the rows of a job that comes from <see cref="Job"/>, and chooses.</summary>
     /// <param name="fetched">Keeps rows from code for the run.</param>

@@ -94,7 +94,12 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         }
 
         var choice = await open.ChooseAsync(plan.Job, fetched, cancellationToken).ConfigureAwait(false);
-        foreach (var line in choice.Lines("name the columns of numbers as Features", "give the job an Optimizer"))
+        foreach (
+            var line in choice.Lines(
+                "give FromCsv 'categories: []', or FromRows the setting categories = none",
+                "give the job an Optimizer"
+            )
+        )
         {
             LogLine(logger, line);
         }

@@ -125,6 +125,18 @@ public sealed class ChangeForecastTests : IDisposable
         );
     }
 
+    // Each hour of the week has its own load, which a few trees cannot learn from the calendar.
+    [Fact]
+    public async Task A_history_with_a_clear_gain_is_chosen_and_the_printed_option_leaves_it_out()
+    {
+        var meter = Meter("old.csv", hour => (8 * Noise(hour % Week)) + Noise(hour + Week), 10 * Week);
+        var run = await _files.LearnAsync([meter, .. s_day, .. s_manyTrees]);
+        Assert.Matches("It gets the values of yesterday.*datasets.files.history=none", run.Output);
+
+        await _files.LearnAsync([meter, .. s_day, "--set", "datasets.files.history=none"]);
+        Assert.Equal(["kw", "calendar hour", "calendar weekday"], _files.Features);
+    }
+
     [Fact]
     public async Task A_history_that_harms_the_rows_without_one_is_only_offered()
     {

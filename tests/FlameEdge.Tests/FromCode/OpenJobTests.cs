@@ -43,6 +43,20 @@ public sealed class OpenJobTests : IDisposable
     }
 
     [Theory]
+    [InlineData(null, "force,material,shift")]
+    [InlineData(new string[0], "force")]
+    [InlineData(new[] { "shift" }, "force,shift")]
+    public async Task Files_give_the_categories_that_the_program_names_or_else_all(string[]? categories, string features)
+    {
+        var lines = await Parts(2).Select(static part => $"{(int)part.Force},{part.Material},{part.Shift},{part.State}").ToListAsync(Token);
+        await File.WriteAllLinesAsync(_folder["parts.csv"], lines.Prepend("force,material,shift,state"), Token);
+
+        using var result = await RunAsync(FlameEdgeJob.FromCsv([_folder["parts.csv"]], "state", rounds: 1, categories: categories));
+
+        Assert.Equal(features.Split(','), result.Model.Features);
+    }
+
+    [Theory]
     [InlineData("{ kind: softmax }", "Force,Material")]
     [InlineData("{ kind: softmax, input: [1] }", "Force")]
     public async Task A_job_file_learns_from_the_enums_of_added_rows_if_its_model_takes_them(string model, string features)

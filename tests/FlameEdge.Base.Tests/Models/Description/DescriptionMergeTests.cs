@@ -54,12 +54,12 @@ public class DescriptionMergeTests
         Assert.Empty(Merge(Report("a.csv", ["motor", "rotor"]), Report("b.csv", ["motor"])).Warnings);
 
     [Fact]
-    public void Two_spellings_in_one_file_stay_two_classes()
+    public void Two_spellings_in_one_file_are_one_class()
     {
         var merged = Merge(Report("letters.csv", ["a", "A", "b"]), Report("more.csv", ["a"]));
 
-        Assert.Equal(["A", "a", "b"], merged.Description.Classes);
-        Assert.Contains(merged.Warnings, warning => warning.StartsWith("letters.csv has 'A' and 'a'", StringComparison.Ordinal));
+        Assert.Equal(["a", "b"], merged.Description.Classes);
+        Assert.Contains(merged.Warnings, warning => warning.EndsWith("list all classes under 'classes'.", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -69,6 +69,7 @@ public sealed class DeclaredFilesTests : IDisposable
     [InlineData(Listed, """ "label": "state", "csv": { "header": 5 } """, "amount weight", 60)]
     [InlineData(Ignoring, """ "label": "state" """, "amount weight", 60)]
     [InlineData(Ignoring, """ "label": "state", "features": ["weight"] """, "weight", 60)]
+    [InlineData(""" "label": "state", "categories": "region" """, """ "label": "state" """, "price amount weight region", 60)]
     [InlineData(North, """ "label": "state" """, "amount", 20)]
     [InlineData(Banded, Banded, "amount weight", 60)]
     public void A_job_that_asks_for_no_more_gets_only_what_is_declared(string declared, string asked, string columns, int rows)
