@@ -111,6 +111,7 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
             [
                 job with
                 {
+                    Graph = former.Graph,
                     Model = former.Model,
                     Training = former.Training,
                     Rounds = job.Rounds == Made.Rounds ? former.Rounds : job.Rounds,

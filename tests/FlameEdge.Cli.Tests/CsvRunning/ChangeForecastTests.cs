@@ -138,9 +138,10 @@ public sealed class ChangeForecastTests : IDisposable
     }
 
     [Fact]
-    public async Task A_history_that_harms_the_rows_without_one_is_only_offered()
+    public async Task A_history_that_gains_little_and_harms_the_rows_without_one_is_left_out()
     {
-        var meter = Meter("old.csv", hour => Math.Sin(hour / 45.0) + Math.Sin(hour / 71.0), 12 * Week);
+        static double Scatter(long hour) => 0.62 * (((hour * hour * 7919) + (hour * 31)) % 1009) / 1009;
+        var meter = Meter("old.csv", hour => Math.Sin(hour / 45.0) + Math.Sin(hour / 71.0) + Scatter(hour), 12 * Week);
         var run = await _files.LearnAsync([meter, .. s_day, .. s_manyTrees]);
 
         Assert.Equal(["kw", "calendar hour", "calendar weekday"], _files.Features);
