@@ -94,7 +94,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
     private static string[] ClassesOf(ColumnValues column) =>
         column.Texts.All(text => NumberOf(text) is not null)
             ? [.. column.Texts.DistinctBy(NumberOf).OrderBy(NumberOf)]
-            : [.. column.Texts.Distinct(StringComparer.OrdinalIgnoreCase)];
+            : [.. column.Spellings];
 
     private static bool HasTooManyTexts(ColumnValues column) =>
         column.Texts.Count > Math.Clamp(column.Rows / 2, ColumnValues.MaxCodes, MaxClasses);

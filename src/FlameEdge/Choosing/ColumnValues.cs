@@ -19,7 +19,7 @@ internal sealed partial class ColumnValues(string name)
     private const int RowsOfIdentifier = 200;
 
     private readonly HashSet<double> _codes = [];
-    private readonly SortedSet<string> _texts = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, long> _texts = new(StringComparer.Ordinal);
     private readonly CounterValues _counter = new();
     private long _numbers;
     private long _others;
@@ -52,7 +52,14 @@ internal sealed partial class ColumnValues(string name)
     public string? WhyNoFeature { get; private set; }
 
     /// <summary>The different texts, in ordinal order.</summary>
-    public IReadOnlyCollection<string> Texts => _texts;
+    public IReadOnlyCollection<string> Texts => _texts.Keys;
+
+    /// <summary>The texts without those that differ only in case from a more frequent one.</summary>
+    public IEnumerable<string> Spellings =>
+        _texts
+            .GroupBy(static text => text.Key, StringComparer.OrdinalIgnoreCase)
+            .Select(static alike => alike.MaxBy(static text => text.Value).Key)
+            .Order(StringComparer.Ordinal);
 
     /// <summary>True if nearly all filled cells are numbers.</summary>
     public bool IsNumeric => _numbers > 0 && _others * CellsPerText <= _numbers + _others;
@@ -118,7 +125,7 @@ internal sealed partial class ColumnValues(string name)
             }
             else if (_texts.Count <= MaxTexts)
             {
-                _texts.Add(text);
+                _texts[text] = _texts.GetValueOrDefault(text) + rows;
             }
         }
     }

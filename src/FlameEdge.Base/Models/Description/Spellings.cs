@@ -65,7 +65,8 @@ internal sealed class Spellings
         {
             _chosen[other] = name;
             var first = spellings.Contains(name) ? $"{fileOf(name)} writes" : "the job writes";
-            Warnings.Add($"{first} '{name}', {fileOf(other)} '{other}': both count as the {what} '{name}'.{remedy}");
+            var second = spellings.Contains(name) && fileOf(other) == fileOf(name) ? " and" : $", {fileOf(other)}";
+            Warnings.Add($"{first} '{name}'{second} '{other}': both count as the {what} '{name}'.{remedy}");
         }
     }
 }
