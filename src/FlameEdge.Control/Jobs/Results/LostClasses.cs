@@ -13,9 +13,12 @@ internal sealed record LostClasses(IReadOnlyList<string> Forgotten, IReadOnlyLis
     /// <summary>The most names that are kept of each kind. They go into retained messages.</summary>
     public const int MaxNames = 16;
 
+    /// <summary>The classes that only the new run has learned.</summary>
+    public IReadOnlyList<string> Gained { get; init; } = [];
+
     /// <summary>Compares the classes of two runs; null if they answer different questions.</summary>
     /// <param name="learned">The classes that the earlier run has learned.</param>
-    public static LostClasses? Of(DataDescription earlier, IEnumerable<string> learned, DataDescription next)
+    public static LostClasses? Of(DataDescription earlier, IReadOnlyList<string> learned, DataDescription next)
     {
         var hasOtherLabel = (earlier.Label, next.Label) is ({ } before, { } now) && !before.Equals(now, StringComparison.OrdinalIgnoreCase);
         if (hasOtherLabel || next.Labels == LabelKind.Bands || next.PredictsInput || next.Measured is not null)
@@ -25,7 +28,10 @@ internal sealed record LostClasses(IReadOnlyList<string> Forgotten, IReadOnlyLis
 
         var lost = KnownData.Unknown(LearnedClasses.Of(next), learned).ToList();
         var forgotten = KnownData.Unknown(next.Removed ?? [], lost).ToList();
-        return new([.. forgotten.Take(MaxNames)], [.. lost.Except(forgotten, StringComparer.Ordinal).Take(MaxNames)]);
+        return new([.. forgotten.Take(MaxNames)], [.. lost.Except(forgotten, StringComparer.Ordinal).Take(MaxNames)])
+        {
+            Gained = [.. KnownData.Unknown(learned, LearnedClasses.Of(next))],
+        };
     }
 
     /// <summary>Compares the classes in the snapshots of two runs; null if one has none.</summary>
@@ -40,6 +46,6 @@ internal sealed record LostClasses(IReadOnlyList<string> Forgotten, IReadOnlyLis
 
         var scores = namesUnlearned ? [] : matrix?.Classes ?? [];
         var withoutRows = before.Classes.Zip(scores).Where(static one => one.Second.Rows == 0).Select(static one => one.First);
-        return Of(before, LearnedClasses.Of(before).Except(withoutRows, StringComparer.Ordinal), now);
+        return Of(before, [.. LearnedClasses.Of(before).Except(withoutRows, StringComparer.Ordinal)], now);
     }
 }

@@ -163,6 +163,7 @@ internal static class VersionChanges
             return;
         }
 
+        result.GivenUp = result.GivenUp?.Except(lost.Gained, StringComparer.Ordinal).ToList() is [_, ..] still ? still : null;
         result.GiveUp(lost.Removed);
         if (lost.Forgotten is [_, ..] forgotten)
         {

@@ -38,7 +38,7 @@ public sealed class ForgottenClassTests
     }
 
     [Fact]
-    public void A_class_that_people_have_removed_needs_no_decision()
+    public void A_class_that_people_have_removed_needs_no_decision_and_counts_again_once_it_is_learned()
     {
         var job = SecondRun();
 
@@ -46,6 +46,11 @@ public sealed class ForgottenClassTests
 
         Assert.Equal("12 Current, 11 Accepted", job.Versions);
         Assert.Equal(["broken"], job.Fleet.TaskOf("user")?.GivenUp?["demo"]);
+
+        job.Send(ScriptedFleet.Job(fleet: """{"lease":"10s"}"""));
+        job.Complete(3);
+        job.Fleet.Core.Models.Made(Assert.Single(job.Fleet.Last.Models), new(Hash(13)) { Lost = LostClasses.Of(s_first, ["ok"], s_first) });
+        Assert.Null(job.Fleet.Review().TaskOf("user")?.GivenUp);
     }
 
     [Fact]
