@@ -80,7 +80,7 @@ fleet_kills() {
 }
 
 # ./test long leak-kills [--leaks N] [--faults N] [--seed S]
-# Sensors send N leaks with QoS 1 (1,000 by default) during cuts, restarts and kills of the agent (200 by default). Takes half an hour.
+# Sensors send N leaks with QoS 1 (1,000 by default) during cuts, restarts and kills of the agent (200 by default). Takes 35 minutes.
 # Fails unless each leak is in the journal once and reaches the webhook, within 3 s of the line's return after a cut of 2 s.
 leak_kills() {
   local leaks=1000 faults=200 seed=1

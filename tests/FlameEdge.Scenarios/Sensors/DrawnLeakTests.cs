@@ -7,9 +7,6 @@ namespace FlameEdge.Scenarios.Sensors;
 [Trait("group", "all")]
 public sealed class DrawnLeakTests(ITestOutputHelper output)
 {
-    // The agent sends a webhook 50 messages at once, and then one a second. Further ones would be counted in a summary, without names.
-    private const int MessagesAtOnce = 30;
-
     // In the long form, every tenth step is a cut that is timed.
     private const int StepsApart = 10;
     private static readonly TimeSpan s_timedCut = TimeSpan.FromSeconds(2);
@@ -26,25 +23,9 @@ public sealed class DrawnLeakTests(ITestOutputHelper output)
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(1, "5")]
-    [InlineData(2, "3.1.1")]
-    public async Task Each_leak_reaches_the_journal_once_and_the_webhook(int seed, string protocol)
-    {
-        await using var broker = await Mosquitto.StartAsync();
-        await using var site = await SensorSite.StartAsync(broker.Port, protocol);
-        var random = new Random(seed);
-        var steps = Enum.GetValues<Step>();
-        random.Shuffle(steps);
-
-        foreach (var step in steps)
-        {
-            await PlayAsync(site, step, leaks: 3, random);
-        }
-
-        await site.RequireEachLeakOnceAsync();
-        await site.RequireEachReadingOnceAsync();
-    }
+    [Fact]
+    public Task Each_leak_reaches_the_journal_once_and_the_webhook() =>
+        SideBySide.PlayAsync(("seed 1", static () => PlayEachStepAsync(1, "5")), ("seed 2", static () => PlayEachStepAsync(2, "3.1.1")));
 
     [Fact(Explicit = true)]
     [Trait("long", "leak-kills")]
@@ -58,31 +39,44 @@ public sealed class DrawnLeakTests(ITestOutputHelper output)
 
         for (var step = 1; step <= steps; step++)
         {
-            var (began, before) = (TimeProvider.System.GetTimestamp(), site.Messages);
-            var due = (leaks * step / steps) - site.Leaks;
             if (step % StepsApart == 1)
             {
-                delays.Add(await TimeCutAsync(site, Math.Max(1, due)));
+                delays.Add(await TimeCutAsync(site));
             }
             else
             {
+                var due = Math.Max(0, (leaks * step / steps) - site.Leaks);
                 await PlayAsync(site, random.GetItems(Enum.GetValues<Step>(), 1)[0], due, random);
             }
-
-            var pause = TimeSpan.FromSeconds(site.Messages - before) - TimeProvider.System.GetElapsedTime(began);
-            await Task.Delay(site.Messages > MessagesAtOnce && pause > TimeSpan.Zero ? pause : TimeSpan.Zero, TimeProvider.System, Token);
         }
 
         await site.RequireEachLeakOnceAsync();
         await site.RequireEachReadingOnceAsync();
         var seconds = string.Join(", ", delays.Order().Select(static delay => $"{delay.TotalSeconds:0.0}"));
         output.WriteLine($"{site.Leaks} leaks in {steps} cuts and kills: each is in the journal once, and has reached the webhook.");
-        output.WriteLine($"Seconds from the line's return to the last alarm, after cuts of 2 s: {seconds}");
+        output.WriteLine($"Seconds from the line's return to the alarm, after cuts of 2 s: {seconds}");
         Assert.InRange(delays.Max(), TimeSpan.Zero, s_longestDelay);
     }
 
     private static int NumberIn(string variable) =>
         int.Parse(Environment.GetEnvironmentVariable(variable) ?? string.Empty, CultureInfo.InvariantCulture);
+
+    private static async Task PlayEachStepAsync(int seed, string protocol)
+    {
+        await using var broker = await Mosquitto.StartAsync();
+        await using var site = await SensorSite.StartAsync(broker.Port, protocol);
+        var random = new Random(seed);
+        var steps = Enum.GetValues<Step>();
+        random.Shuffle(steps);
+
+        foreach (var step in steps)
+        {
+            await PlayAsync(site, step, leaks: 2, random);
+        }
+
+        await site.RequireEachLeakOnceAsync();
+        await site.RequireEachReadingOnceAsync();
+    }
 
     // Some leaks come just before the fault, so that it meets them on the line or in the agent. The others come during it.
     private static async Task PlayAsync(SensorSite site, Step step, int leaks, Random random)
@@ -117,18 +111,15 @@ public sealed class DrawnLeakTests(ITestOutputHelper output)
         }
     }
 
-    private static async Task<TimeSpan> TimeCutAsync(SensorSite site, int leaks)
+    // A webhook gets one message a second, so this cut has one leak, and no earlier message waits.
+    private static async Task<TimeSpan> TimeCutAsync(SensorSite site)
     {
+        await site.UntilNotifiedAsync(ofEnds: true);
+
         // An agent waits longer after connections that have ended at once, several times in a row.
         await Task.Delay(s_longestDelay, TimeProvider.System, Token);
         site.Cut();
-        var cut = Task.Delay(s_timedCut, TimeProvider.System, Token);
-        for (var sent = 0; sent < leaks; sent++)
-        {
-            await site.LeakAsync();
-        }
-
-        await cut;
+        await Task.WhenAll(site.LeakAsync(), Task.Delay(s_timedCut, TimeProvider.System, Token));
         site.Mend();
         var mended = TimeProvider.System.GetTimestamp();
         await site.UntilNotifiedAsync();

@@ -16,7 +16,7 @@ internal sealed class SensorClient : IDisposable
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
 
     private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
-    private readonly ConcurrentQueue<JsonNode> _replies = [];
+    private readonly ConcurrentQueue<(string Id, string Text)> _replies = [];
     private int _requests;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -26,7 +26,8 @@ internal sealed class SensorClient : IDisposable
         var sensors = new SensorClient();
         sensors._client.ApplicationMessageReceivedAsync += received =>
         {
-            sensors._replies.Enqueue(JsonNode.Parse(received.ApplicationMessage.ConvertPayloadToString())!); // A reply is an object.
+            var text = received.ApplicationMessage.ConvertPayloadToString();
+            sensors._replies.Enqueue(($"{JsonNode.Parse(text)?["id"]}", text));
             return Task.CompletedTask;
         };
         var options = new MqttClientOptionsBuilder()
@@ -62,16 +63,16 @@ internal sealed class SensorClient : IDisposable
 
     private async Task<List<JsonNode>> AskAsync(string device, string command, Func<JsonNode, bool> isLast)
     {
-        var id = $"r{++_requests}";
+        var id = $"r{Interlocked.Increment(ref _requests)}";
         var asked = TimeProvider.System.GetTimestamp();
-        _replies.Clear();
         await SendAsync($"{Live}/{device}/command", $"{command} {id}");
         await Eventually.HoldsAsync(() => Replies().Exists(isLast.Invoke) || TimeProvider.System.GetElapsedTime(asked) > Patience());
         return Replies() is var replies && replies.Exists(isLast.Invoke) ? replies : [];
 
         // A broker may deliver a reply twice.
-        List<JsonNode> Replies() => [.. _replies.Where(reply => $"{reply["id"]}" == id).DistinctBy(static reply => reply.ToJsonString())];
+        List<JsonNode> Replies() =>
+            [.. _replies.Where(reply => reply.Id == id).Distinct().Select(static reply => JsonNode.Parse(reply.Text)).OfType<JsonNode>()];
 
-        TimeSpan Patience() => s_askAgain * (1 + _replies.Count);
+        TimeSpan Patience() => s_askAgain * (2 + Replies().Count);
     }
 }

@@ -10,36 +10,28 @@ namespace FlameEdge.Scenarios.Sensors;
 [Trait("group", "all")]
 public sealed class SensorPromiseTests
 {
-    [Theory]
-    [InlineData("5")]
-    [InlineData("3.1.1")]
-    public async Task The_embedded_broker_keeps_the_promises(string protocol)
+    [Fact]
+    public Task Each_broker_keeps_the_promises() =>
+        SideBySide.PlayAsync(
+            ("embedded, MQTT 5", static () => AtEmbeddedAsync("5")),
+            ("embedded, MQTT 3.1.1", static () => AtEmbeddedAsync("3.1.1")),
+            ("mosquitto, MQTT 5", static () => AtAsync(Mosquitto.StartAsync(), "5")),
+            ("mosquitto, MQTT 3.1.1", static () => AtAsync(Mosquitto.StartAsync(), "3.1.1")),
+            ("NATS", static () => AtAsync(NatsServer.StartAsync(), "auto")),
+            ("RabbitMQ", static () => AtAsync(RabbitMq.StartAsync(), "auto", Command.Repository("brokers", "rabbitmq", "profile.json")))
+        );
+
+    private static async Task AtEmbeddedAsync(string protocol)
     {
         await using var broker = await EmbeddedBroker.StartAsync(new());
         await PlayAsync(broker.Port, protocol, profile: null);
     }
 
-    [Theory]
-    [InlineData("5")]
-    [InlineData("3.1.1")]
-    public async Task Mosquitto_keeps_the_promises(string protocol)
+    private static async Task AtAsync<T>(Task<T> starting, string protocol, string? profile = null)
+        where T : BrokerProcess
     {
-        await using var broker = await Mosquitto.StartAsync();
-        await PlayAsync(broker.Port, protocol, profile: null);
-    }
-
-    [Fact]
-    public async Task NATS_keeps_the_promises()
-    {
-        await using var broker = await NatsServer.StartAsync();
-        await PlayAsync(broker.Port, "auto", profile: null);
-    }
-
-    [Fact]
-    public async Task RabbitMQ_keeps_the_promises()
-    {
-        await using var broker = await RabbitMq.StartAsync();
-        await PlayAsync(broker.Port, "auto", Command.Repository("brokers", "rabbitmq", "profile.json"));
+        await using var broker = await starting;
+        await PlayAsync(broker.Port, protocol, profile);
     }
 
     private static async Task PlayAsync(int port, string protocol, string? profile)

@@ -54,9 +54,6 @@ internal sealed class SensorSite : IAsyncDisposable
     /// <summary>The number of leaks so far.</summary>
     public int Leaks => _leaks.Count;
 
-    /// <summary>The number of messages that the leaks so far can cause at the webhook.</summary>
-    public int Messages => _leaks.Sum(static leak => leak.Datasets.Length * (leak.IsOver ? 2 : 1));
-
     /// <summary>Starts the agent, and waits until it reads all its filters.</summary>
     /// <param name="port">The broker's port.</param>
     /// <param name="profile">The file that describes the broker; null for none.</param>
@@ -67,7 +64,6 @@ internal sealed class SensorSite : IAsyncDisposable
         {
             await File.WriteAllTextAsync(site._folder["notify-url"], site._phone.Url.AbsoluteUri);
             await site.StartAgentAsync();
-            await site.UntilReadingAsync();
             await Eventually.HoldsAsync(site.GetsRetiredAsync, site.Log);
             return site;
         }
@@ -123,14 +119,15 @@ internal sealed class SensorSite : IAsyncDisposable
     }
 
     /// <summary>Waits until the webhook has a message about each leak from each of its datasets.</summary>
-    public Task UntilNotifiedAsync() =>
-        Eventually.HoldsAsync(() => !Unreported(ofEnds: false).Any(), () => LogWith(Unreported(ofEnds: false)));
+    /// <param name="ofEnds">True to wait for the messages about the leaks' ends.</param>
+    public Task UntilNotifiedAsync(bool ofEnds = false) =>
+        Eventually.HoldsAsync(() => !Unreported(ofEnds).Any(), () => LogWith(Unreported(ofEnds)));
 
     /// <summary>Checks that each leak is once in the journal for each of its datasets, and that people know which are over.</summary>
     public async Task RequireEachLeakOnceAsync()
     {
         await UntilNotifiedAsync();
-        await Eventually.HoldsAsync(() => !Unreported(ofEnds: true).Any(), () => LogWith(Unreported(ofEnds: true)));
+        await UntilNotifiedAsync(ofEnds: true);
 
         // Whatever the broker repeats comes before a newer reading.
         await UntilReadingAsync();
@@ -187,8 +184,8 @@ internal sealed class SensorSite : IAsyncDisposable
             async () =>
             {
                 await _sensors.SendAsync(Pump, $$"""{"number":{{++_lastNumber}}}""");
-                return (await _sensors.WindowsAsync("machines", "pump")).Exists(number => number >= first)
-                    && (await _sensors.WindowsAsync("pump", "pump")).Exists(number => number >= first);
+                var windows = await Task.WhenAll(_sensors.WindowsAsync("machines", "pump"), _sensors.WindowsAsync("pump", "pump"));
+                return Array.TrueForAll(windows, numbers => numbers.Exists(number => number >= first));
             },
             Log
         );
