@@ -144,6 +144,9 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>The broker's limit for a packet; <see cref="int.MaxValue"/> if it announces none.</summary>
     public int MaximumPacketBytes { get; private set; } = int.MaxValue;
 
+    // A lasting session may have filters that its client has forgotten. An identifier holds for a whole request.
+    private bool IsTagging => Receipts is not null && !IsOldVersion && Answer?.SubscriptionIdentifiersAvailable == true;
+
     /// <summary>Connects.</summary>
     /// <exception cref="MqttRefusedException">The broker refused the connection.</exception>
     /// <exception cref="CredentialsException">One side does not trust the other's certificate.</exception>
@@ -231,7 +234,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     {
         // Several requests are under way at once, because each would otherwise cost a round trip.
         List<RefusedFilter> refused = [];
-        foreach (var requests in filters.Chunk(FiltersPerSubscribe).Chunk(_window))
+        foreach (var requests in filters.Chunk(IsTagging ? 1 : FiltersPerSubscribe).Chunk(_window))
         {
             var answers = await Task.WhenAll(requests.Select(batch => RequestAsync(batch, cancellationToken)));
             refused.AddRange(
@@ -384,6 +387,11 @@ internal sealed class MqttConnection : IAsyncDisposable
         foreach (var filter in filters)
         {
             subscribe.WithTopicFilter(filter, _subscribedQos, retainAsPublished: SeesRetainFlag && !IsOldVersion);
+        }
+
+        if (IsTagging)
+        {
+            subscribe.WithSubscriptionIdentifier(FilterTags.Of(filters[0]));
         }
 
         return await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken), cancellationToken);

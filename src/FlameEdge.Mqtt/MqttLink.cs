@@ -223,19 +223,16 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Stops renewing subscriptions, but leaves them at the broker.</summary>
     public void Release(IReadOnlyCollection<string> held) => _subscriptions.Release(held);
 
-    /// <summary>Ends subscriptions that are not held, across reconnects.</summary>
+    /// <summary>Replaces subscriptions that are not held, across reconnects. Both requests leave together, so no message is missed.</summary>
     /// <exception cref="ChannelException">The broker closes the connection over a filter.</exception>
-    public Task DropAsync(IReadOnlyCollection<string> filters, CancellationToken cancellationToken) =>
+    public Task ReplaceAsync(IReadOnlyCollection<string> ended, IReadOnlyCollection<string> wanted, CancellationToken cancellationToken) =>
         UntilDoneAsync(
-            async connection =>
+            connection =>
             {
                 // RabbitMQ 3.10 ends only the subscriptions of the present connection.
-                if (connection is { IsOldVersion: true, Answer.IsSessionPresent: true })
-                {
-                    await connection.TrySubscribeAsync(filters, cancellationToken);
-                }
-
-                await connection.UnsubscribeAsync(filters, cancellationToken);
+                var renewed = connection is { IsOldVersion: true, Answer.IsSessionPresent: true } ? ended : [];
+                var subscribing = connection.TrySubscribeAsync([.. renewed, .. wanted], cancellationToken);
+                return Task.WhenAll(subscribing, connection.UnsubscribeAsync(ended, cancellationToken));
             },
             cancellationToken
         );

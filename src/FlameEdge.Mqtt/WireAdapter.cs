@@ -265,11 +265,12 @@ internal sealed class WireAdapter(
         var at = 2 + topicBytes + (quality > 0 ? 2 : 0);
         Require(body, at);
         var topic = Encoding.UTF8.GetString(body.AsSpan(2, topicBytes));
+        List<uint>? tags = null;
         if (formatter.ProtocolVersion == MqttProtocolVersion.V500)
         {
-            // Skip the message's properties, which FlameEdge does not use.
             at += FixedHeader.TryReadLength(body.AsSpan(at), out var length, out var lengthBytes) ? lengthBytes + length : body.Count + 1;
             Require(body, at);
+            tags = Receipts is null ? null : FilterTags.Read(body.AsSpan(at - length, length));
         }
 
         watch.Progressed();
@@ -278,6 +279,7 @@ internal sealed class WireAdapter(
             Topic = topic,
             Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // Every segment here has an array.
             Retain = (header.First & 1) != 0,
+            SubscriptionIdentifiers = tags,
             QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
         };
         received(message);

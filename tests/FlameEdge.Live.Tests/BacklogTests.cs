@@ -48,6 +48,20 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public async Task Several_faults_of_one_limit_make_one_alarm_with_the_worst()
+    {
+        var agent = Agent();
+        foreach (var (number, oil) in ((int[])[90, 60, 120, 60, 85, 60]).Index())
+        {
+            Send(agent, (ulong)number, $$"""{"oil":{{oil}}}""");
+        }
+
+        await agent.TurnAsync();
+
+        Assert.Equal($"{Cellar}: oil is 120, above the limit of 80 (already over)", agent.Alarm(Cellar)?.Text);
+    }
+
+    [Fact]
     public async Task Only_a_reading_with_a_fault_waits_for_the_disk()
     {
         var agent = Agent();

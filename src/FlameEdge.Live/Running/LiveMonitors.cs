@@ -167,7 +167,9 @@ internal sealed class LiveMonitors : IAsyncDisposable
         var now = _host.Time.GetUtcNow();
         if ((now - length ?? _host.LastActive) is { } since)
         {
-            var kept = isKept ? "readings sent with QoS 0 may be missing" : "the broker has kept no readings of that time";
+            var kept = isKept
+                ? "readings with QoS 0, or beyond the broker's queue, may be missing"
+                : "the broker has kept no readings of that time";
             var cause = length is null ? "the agent was not running" : "the agent could not hear its sensors";
             since = since < now ? since : now;
             var text = $"{cause} for up to {TimeWords.Of(now - since)}; {kept}";

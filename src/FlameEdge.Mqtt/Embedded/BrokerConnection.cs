@@ -194,7 +194,7 @@ internal sealed class BrokerConnection(
     }
 
     private MqttPubAckReasonCode Publish(BrokerSession session, MqttPublishPacket message) =>
-        string.IsNullOrEmpty(message.Topic) ? MqttPubAckReasonCode.TopicNameInvalid
+        message.Topic is null || !Topology.TopicFilter.IsTopic(message.Topic) ? MqttPubAckReasonCode.TopicNameInvalid
         : session.Rights?.MayWrite(message.Topic) is false ? MqttPubAckReasonCode.NotAuthorized
         : sessions.Publish(session, message) ? MqttPubAckReasonCode.Success
         : MqttPubAckReasonCode.NoMatchingSubscribers;

@@ -147,6 +147,7 @@ internal sealed class BrokerSessions(EmbeddedBrokerOptions options, Action<strin
         {
             { Topic: null or "" } or { QualityOfServiceLevel: > MqttQualityOfServiceLevel.ExactlyOnce } =>
                 MqttSubscribeReasonCode.TopicFilterInvalid,
+            _ when Topology.TopicFilter.WildcardProblem(filter.Topic) is not null => MqttSubscribeReasonCode.TopicFilterInvalid,
             _ when filter.Topic.StartsWith("$share/", StringComparison.Ordinal) => MqttSubscribeReasonCode.SharedSubscriptionsNotSupported,
             _ when session.Rights?.MayRead(filter.Topic) is false => MqttSubscribeReasonCode.NotAuthorized,
             _ => (MqttSubscribeReasonCode)filter.QualityOfServiceLevel,

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
@@ -18,9 +19,11 @@ internal sealed class SensorConnection : SideConnection
     private readonly SensorSessions _sessions;
     private readonly AsyncLock _tidying = new();
     private readonly bool _isLasting;
+    private readonly ConcurrentDictionary<uint, bool> _tags = new();
+    private readonly ConcurrentDictionary<string, bool> _confirmed = new(StringComparer.Ordinal);
+    private readonly Predicate<uint> _isOwnTag;
     private MqttConnection? _last;
-    private bool _isKnown;
-    private volatile bool _isWiping;
+    private volatile string[] _wanted = [];
     private volatile bool _isStopped;
 
     /// <param name="suffix">Ends the client id.</param>
@@ -39,7 +42,7 @@ internal sealed class SensorConnection : SideConnection
         Suffix = suffix;
         _isLasting = isLasting;
         _sessions = sessions;
-        _isKnown = sessions.Knows(suffix);
+        _isOwnTag = _tags.ContainsKey;
         Link.OnRefusal(Routes.Fail);
         Link.NextReceipts = isLasting ? NextReceipts : null;
     }
@@ -58,13 +61,13 @@ internal sealed class SensorConnection : SideConnection
         $"cannot reach the broker at {Options.Host}:{Options.Port} ({Link.LastFailure ?? Link.LastLoss?.Reason ?? "no answer"}); "
         + "check that it runs, its address and its limit of connections";
 
-    private string[] Wanted => [.. Routes.All.SelectMany(static route => route.Filters).Distinct()];
-
     /// <summary>Sets the readers. Subscriptions that none of them needs end as soon as there is a connection.</summary>
     public void Use(IEnumerable<FeedRoute> routes)
     {
         Routes.Change(_ => routes);
-        _sessions.Add(Suffix, Wanted);
+        _wanted = [.. Routes.All.SelectMany(static route => route.Filters).Distinct()];
+        _sessions.Add(Suffix, _wanted);
+        Array.ForEach(_sessions.Of(Suffix), filter => _tags[FilterTags.Of(filter)] = true);
         Tasks.AddOnPool(TidyAsync);
     }
 
@@ -77,6 +80,7 @@ internal sealed class SensorConnection : SideConnection
         try
         {
             await Link.SubscribeAsync(filters, cancellationToken);
+            Array.ForEach(filters, filter => _confirmed[filter] = true);
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         }
         finally
@@ -92,7 +96,7 @@ internal sealed class SensorConnection : SideConnection
     public void Stop() => _isStopped = true;
 
     protected override ConnectAttempt AttemptOf(ClientOptionsBuilder connects, string id, MqttProtocolVersion version, int connection) =>
-        _isLasting && !_isWiping ? connects.Keeping(id, version, Expiry, PacketReceipts.Window) : connects.Passing(id, version);
+        _isLasting ? connects.Keeping(id, version, Expiry, PacketReceipts.Window) : connects.Passing(id, version);
 
     protected override Task PrepareAsync(MqttConnection connection)
     {
@@ -104,7 +108,6 @@ internal sealed class SensorConnection : SideConnection
         }
 
         _last = connection;
-        _isKnown |= !isKept;
         if (isKept && connection.Receipts is { } receipts)
         {
             Tasks.Add(stopping => CatchUpAsync(connection, receipts, away, stopping));
@@ -127,11 +130,15 @@ internal sealed class SensorConnection : SideConnection
         if (_isStopped)
         {
             receipt?.Hold();
+            return;
         }
-        else if (Topics.Read(message.Topic) is null or LiveDataTopic { Topic.Kind: LiveKind.HomeAssistant })
+
+        // A wide filter also brings FlameEdge's own messages.
+        var isBacklog = Link.Newest?.Receipts?.IsBacklog == true;
+        var isOfSensor = Topics.Read(message.Topic) is null or LiveDataTopic { Topic.Kind: LiveKind.HomeAssistant };
+        if (isOfSensor && (isBacklog || !IsOfForgottenFilter(message)))
         {
-            // A wide filter also brings FlameEdge's own messages.
-            Routes.Take(message, receipt, isBacklog: Link.Newest?.Receipts?.IsBacklog == true);
+            Routes.Take(message, receipt, isBacklog);
         }
     }
 
@@ -149,34 +156,28 @@ internal sealed class SensorConnection : SideConnection
     private async Task CatchUpAsync(MqttConnection connection, PacketReceipts receipts, TimeSpan? away, CancellationToken stopping)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(connection.Lost, stopping);
-        var found = BacklogEnd.FindAsync(connection, receipts, away, either.Token);
-        await found.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (found.IsCompletedSuccessfully && !_isKnown)
-        {
-            // The session may have filters that this agent does not remember. Only a clean start removes them.
-            await Link.UntilConnectedAsync(stopping);
-            _isWiping = true;
-            await Link.RenewAsync(stopping);
-            _isWiping = false;
-            await Link.RenewAsync(stopping);
-        }
+        await BacklogEnd.FindAsync(connection, receipts, away, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    // After a restored backup, the session may have filters that the agent does not know. They bring copies of its messages.
+    private bool IsOfForgottenFilter(MqttApplicationMessage message) =>
+        message.SubscriptionIdentifiers is { } tags && !tags.Exists(_isOwnTag) && Array.TrueForAll(_wanted, _confirmed.ContainsKey);
 
     private async Task TidyAsync(CancellationToken cancellationToken)
     {
         using var held = await _tidying.EnterAsync(cancellationToken);
-        if (_sessions.Of(Suffix).Except(Wanted).ToList() is [_, ..] unused)
+        if (_sessions.Of(Suffix).Except(_wanted).ToList() is [_, ..] unused)
         {
             try
             {
-                await Link.DropAsync(unused, cancellationToken);
+                await Link.ReplaceAsync(unused, _wanted, cancellationToken);
             }
             catch (ChannelException)
             {
                 // The agent has lost the right to a filter. That must not stop the other datasets.
             }
 
-            _sessions.Remove(Suffix, unused.Except(Wanted));
+            _sessions.Remove(Suffix, unused.Except(_wanted));
         }
     }
 }

@@ -21,7 +21,7 @@ internal sealed class SensorFeed(MqttOptions options, AgentId agent, TimeProvide
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(10);
 
     private readonly Lock _gate = new();
-    private readonly SensorSessions _sessions = new(file, $"{agent} at {options.Brokers}", logger);
+    private readonly SensorSessions _sessions = new(file, logger);
     private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "A connection for the sensors"));
     private volatile SensorConnection[] _connections = [];
     private volatile DatasetInbox[] _inboxes = [];

@@ -12,35 +12,23 @@ internal sealed partial class SensorSessions
 {
     private readonly Lock _gate = new();
     private readonly string? _file;
-    private readonly string _owner;
     private readonly ILogger _logger;
     private readonly Dictionary<string, string[]> _filters = [];
 
     /// <param name="file">Null to keep nothing after this run.</param>
-    /// <param name="owner">The agent and its broker. The file of another owner is ignored.</param>
-    public SensorSessions(string? file, string owner, ILogger logger)
+    public SensorSessions(string? file, ILogger logger)
     {
         _file = file;
-        _owner = owner;
         _logger = logger;
         try
         {
             var json = file is null ? null : DurableFile.ReadIfThere(file);
             var stored = json is null ? null : StoredSessionsJson.Default.StoredSessions.TryRead(json);
-            _filters = stored?.Owner == owner ? stored.Filters : [];
+            _filters = stored?.Filters ?? [];
         }
         catch (Exception error) when (error is StateException or IOException or UnauthorizedAccessException)
         {
             LogUnusable(file, error.Message);
-        }
-    }
-
-    /// <summary>True if the connection's filters are recorded.</summary>
-    public bool Knows(string connection)
-    {
-        lock (_gate)
-        {
-            return _filters.ContainsKey(connection);
         }
     }
 
@@ -72,7 +60,7 @@ internal sealed partial class SensorSessions
 
             try
             {
-                var json = JsonSerializer.SerializeToUtf8Bytes(new(_owner, _filters), StoredSessionsJson.Default.StoredSessions);
+                var json = JsonSerializer.SerializeToUtf8Bytes(new(_filters), StoredSessionsJson.Default.StoredSessions);
                 DurableFile.Write(_file, new(json));
             }
             catch (Exception error) when (error is StateException or IOException or UnauthorizedAccessException)
@@ -85,13 +73,13 @@ internal sealed partial class SensorSessions
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Path} cannot be used ({Cause}). After a start, the agent reads the sensors' backlog and then begins a new session."
+        Message = "{Path} cannot be used ({Cause}). A filter that you remove while the agent is stopped stays subscribed."
     )]
     private partial void LogUnusable(string? path, string cause);
 }
 
 /// <summary>The content of the file of <see cref="SensorSessions"/>.</summary>
-internal sealed record StoredSessions(string Owner, Dictionary<string, string[]> Filters);
+internal sealed record StoredSessions(Dictionary<string, string[]> Filters);
 
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,

@@ -83,10 +83,7 @@ public sealed class SensorFeedTests : IAsyncLifetime
 
         Assert.True(Assert.Single(second.Of("leaks", "away")).IsBacklog);
         Assert.Empty(second.Of("waves", "away"));
-        await Eventually.RepeatAsync(
-            () => SendAsync("p/a/a", "live"),
-            Eventually.HoldsAsync(() => second.Of("leaks", "live").Exists(static one => !one.IsBacklog))
-        );
+        await UntilLiveAsync(second, "leaks", "p/a/a");
     }
 
     [Theory]
@@ -106,14 +103,32 @@ public sealed class SensorFeedTests : IAsyncLifetime
 
         await SendAsync("p/a/a", "away");
         await using var second = Start(Dataset("all", "p/+/+"));
-        await Eventually.HoldsAsync(() => _line!.Connects >= (isFileLost ? 4 : 2) && second.Feed.IsConnected);
-        await SubscribedAsync(second, "p/b/b");
+        await UntilLiveAsync(second, "all", "p/b/b");
         await SendAsync("p/a/a", "once");
         await SendAsync("p/a/a", "end");
 
         await Eventually.HoldsAsync(() => second.Of("all", "end").Count > 0);
         Assert.Single(second.Of("all", "away"));
         Assert.Single(second.Of("all", "once"));
+    }
+
+    [Fact]
+    public async Task A_changed_filter_misses_nothing_before_its_dataset_reads_again()
+    {
+        await using var gateway = Start(Dataset("leaks", "p/a/+"));
+        await SubscribedAsync(gateway, "p/a/a");
+        var changed = Dataset("leaks", "p/+/+");
+        await gateway.StopReadingAsync();
+
+        gateway.Feed.Plan([changed]);
+        await Eventually.HoldsAsync(() => _line!.Count(PacketType.UnsubAck) > 0);
+        await SendAsync("p/a/a", "between");
+
+        var messages = gateway.Feed.WatchAsync(changed, Never);
+        await messages
+            .FirstAsync(static one => one.Payload.Span.SequenceEqual("between"u8), Never)
+            .AsTask()
+            .WaitAsync(Eventually.Limit, Never);
     }
 
     [Fact]
@@ -136,6 +151,12 @@ public sealed class SensorFeedTests : IAsyncLifetime
     private static FeedReader Dataset(string name, params string[] filters) => new(name, filters, FeedKind.Readings);
 
     private Task SendAsync(string topic, string text) => _sensor!.PublishAsync(topic, Encoding.UTF8.GetBytes(text), retain: false, Never);
+
+    private Task UntilLiveAsync(Gateway gateway, string dataset, string topic) =>
+        Eventually.RepeatAsync(
+            () => SendAsync(topic, "live"),
+            Eventually.HoldsAsync(() => gateway.Of(dataset, "live").Count(static one => !one.IsBacklog) > 1)
+        );
 
     private Task SubscribedAsync(Gateway gateway, params string[] topics)
     {
@@ -180,6 +201,8 @@ public sealed class SensorFeedTests : IAsyncLifetime
 
         public List<TopicMessage> Of(string dataset, string text) =>
             [.. _read.Where(one => (one.Dataset, one.Text) == (dataset, text)).Select(static one => one.Message)];
+
+        public ValueTask StopReadingAsync() => _tasks.DisposeAsync();
 
         public async ValueTask DisposeAsync()
         {

@@ -11,6 +11,7 @@ internal sealed class LimitWatch
 
     // For each field with a fault, since when its readings are within the limit again; null while they are beyond it.
     private readonly Dictionary<string, TimeSpan?> _withinSince = new(StringComparer.Ordinal);
+    private Dictionary<string, double>? _unshown;
     private FieldLimit?[] _limits = [];
 
     /// <param name="shown">The device's name in messages.</param>
@@ -69,7 +70,7 @@ internal sealed class LimitWatch
                 _withinSince[limit.Field] = null;
                 if (!isOn)
                 {
-                    Faults.Set(limit.Field, TextOf(limit, sample));
+                    Begin(limit, sample);
                 }
             }
             else if (isOn && !double.IsNaN(sample) && isBacklog && Faults.IsNew(limit.Field))
@@ -95,6 +96,21 @@ internal sealed class LimitWatch
                 Faults.Clear(field);
             }
         }
+    }
+
+    // Several faults of a field between two turns make one alarm, with the worst of their first samples.
+    private void Begin(FieldLimit limit, double sample)
+    {
+        _unshown ??= new(StringComparer.Ordinal);
+        if (Faults.IsNew(limit.Field) && _unshown.TryGetValue(limit.Field, out var before) && ExcessOf(before) > ExcessOf(sample))
+        {
+            sample = before;
+        }
+
+        _unshown[limit.Field] = sample;
+        Faults.Set(limit.Field, TextOf(limit, sample));
+
+        double? ExcessOf(double value) => value > limit.Above ? value - limit.Above : limit.Below - value;
     }
 
     private string TextOf(FieldLimit limit, double sample)
