@@ -1,3 +1,5 @@
+using FlameEdge.Data;
+
 namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>
@@ -18,24 +20,6 @@ internal struct FailedReads
     // A value that has left its range by this part of the way to a full-scale number is rising to it.
     private const double PartOfWay = 0.05;
     private const double Day = 24 * ReadingTimes.Hour;
-
-    // A float has 24 bits.
-    private const double Tolerance = 1e-7;
-
-    // The ends of 16 and 32 bits, with and without a sign, and the mark of many loggers.
-    private static readonly double[] s_ends =
-    [
-        32767,
-        -32767,
-        -32768,
-        65535,
-        int.MaxValue,
-        -int.MaxValue,
-        int.MinValue,
-        uint.MaxValue,
-        -9999,
-    ];
-    private static readonly double[] s_scales = [1, 10, 100, 1000];
 
     // The range since _dayAt, and on the day before. Of two values in a row it takes the smaller, so that a spike does not widen it.
     private (double Low, double High) _today;
@@ -59,7 +43,7 @@ internal struct FailedReads
             Settle(number, seconds);
         }
 
-        if ((!_hasValue || IsFar(number, Far)) && IsFullScale(number))
+        if ((!_hasValue || IsFar(number, Far)) && LoggerCodes.IsFullScale(number))
         {
             return true;
         }
@@ -80,22 +64,6 @@ internal struct FailedReads
 
     /// <summary>True if the number is a code of this sender, and not a full-scale one.</summary>
     public readonly bool IsCode(double number) => _lone.IsCode(number);
-
-    private static bool IsFullScale(double number)
-    {
-        foreach (var scale in s_scales)
-        {
-            foreach (var end in s_ends)
-            {
-                if (Math.Abs((number * scale) - end) <= Tolerance * Math.Abs(end))
-                {
-                    return true;
-                }
-            }
-        }
-
-        return false;
-    }
 
     // A field that has only been 0 has no size. It may be a switch whose other value is full scale.
     private readonly bool IsFar(double number, double sizes)
