@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 using FlameEdge.Agent;
 using FlameEdge.Cli;
 using FlameEdge.Rounds;
@@ -132,8 +131,9 @@ public class AttackTests(ITestOutputHelper output)
             TestContext.Current.CancellationToken
         );
 
-        Assert.True(code == ExitCode.Ok, $"{rule} under {attack} ended with {code}:\n{errors}");
-        // A result was written, or the code would not be 0.
-        return JsonSerializer.Deserialize(said.ToString(), RoundsJson.Default.JobResult)!;
+        // A run that the attack has ruined fails.
+        var hasDiverged = code == ExitCode.JobFailed && errors.ToString().Contains("learning diverged", StringComparison.Ordinal);
+        Assert.True(code == ExitCode.Ok || hasDiverged, $"{rule} under {attack} ended with {code}:\n{errors}");
+        return JobResult.Read(folder["out", "result.json"]);
     }
 }
