@@ -1,3 +1,5 @@
+using FlameEdge.Models.Description;
+
 namespace FlameEdge.Data;
 
 /// <summary>The failed reads among the rows of a table. They must neither set a scale nor throw a network off its course.</summary>
@@ -5,9 +7,6 @@ namespace FlameEdge.Data;
 /// <param name="valuesPerScale">The number of consecutive features that share a range.</param>
 internal sealed class FailedCells((double Least, double Most)[] ranges, int valuesPerScale)
 {
-    // Twice the end of the trees' bins. A real extreme that was taken for a failed read is still learned as an extreme.
-    private const double MostDeviations = 8;
-
     // These rows show where the usual values lie. Wide tables get fewer, so that the sample stays within 8 MB.
     private const int SampleRows = 1000;
     private const int SampleValues = 1 << 20;
@@ -82,7 +81,7 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
             var scale = at / valuesPerScale;
             if (IsOutside(row[at], ranges[scale]))
             {
-                var reach = MostDeviations * deviation[scale];
+                var reach = DataDescription.MostDeviations * deviation[scale];
                 row[at] = Math.Clamp(row[at], mean[scale] - reach, mean[scale] + reach);
             }
         }

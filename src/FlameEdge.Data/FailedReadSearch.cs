@@ -9,6 +9,9 @@ internal sealed class FailedReadSearch
     // So many far values are a state of the machine.
     private const int RowsOfState = 5;
 
+    // A code in a larger share of the rows has a meaning, such as 999 for "never". A full-scale number never has one.
+    private const double MostShareOfCode = 0.25;
+
     // The usual values leave out one of this many at each end.
     private const int Tail = 20;
 
@@ -29,6 +32,7 @@ internal sealed class FailedReadSearch
     private double _least = double.PositiveInfinity;
     private double _most = double.NegativeInfinity;
     private double _sum;
+    private long _count;
 
     /// <param name="sample">Values from all parts of the column. Each of them must be added too.</param>
     public FailedReadSearch(IEnumerable<double> sample)
@@ -53,6 +57,7 @@ internal sealed class FailedReadSearch
         }
 
         _sum += value;
+        _count++;
         if (value < _near.Low || value > _near.High)
         {
             _far.Add(value);
@@ -101,7 +106,8 @@ internal sealed class FailedReadSearch
         var gap = group[0] - end;
         var size = Math.Max(Math.Abs(start), Math.Abs(end)) is > 0 and var largest ? largest : 1;
         var isRare = group.Length < RowsOfState;
-        if (gap > size && LoggerCodes.Has(value))
+        var isFrequent = !isRare && group.Count(group[0]) > MostShareOfCode * _count;
+        if (gap > size && (isFrequent ? LoggerCodes.IsFullScale(value) : LoggerCodes.Has(value)))
         {
             return isRare || end > start;
         }

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data;
 
@@ -11,6 +12,9 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 {
     /// <summary>What a missing value becomes, one for each mean; null or empty for 0.</summary>
     public double[]? Fill { get; init; }
+
+    /// <inheritdoc cref="DataDescription.LimitsFeatures"/>
+    public bool LimitsFeatures { get; init; }
 
     /// <summary>The failed reads among the rows to standardize; null for none.</summary>
     public FailedCells? Failed { get; init; }
@@ -76,6 +80,11 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             StandardizeGroups(features);
         }
 
+        if (LimitsFeatures)
+        {
+            Limit(features);
+        }
+
         if (!TensorPrimitives.IsNaNAny<double>(features))
         {
             return;
@@ -87,6 +96,15 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             {
                 features[at] = Fill is [_, ..] ? Fill[at / (features.Length / Fill.Length)] : 0;
             }
+        }
+    }
+
+    // An infinite value has its own error.
+    private static void Limit(Span<double> features)
+    {
+        foreach (ref var value in features)
+        {
+            value = double.IsFinite(value) ? Math.Clamp(value, -DataDescription.MostDeviations, DataDescription.MostDeviations) : value;
         }
     }
 

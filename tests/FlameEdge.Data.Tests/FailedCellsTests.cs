@@ -32,6 +32,7 @@ public sealed class FailedCellsTests : TemporaryFiles
     [InlineData("5000 5100 5200 5300 5400", 1)]
     [InlineData("2000 9000", 5)]
     [InlineData("-400", 20)]
+    [InlineData("999", 2300)]
     [InlineData("100 300 1000 4000 20000", 1)]
     [InlineData("1e6 2e6 3e6", 2)]
     public void Real_extremes_count_as_they_are(string cells, int times)
@@ -43,7 +44,16 @@ public sealed class FailedCellsTests : TemporaryFiles
 
         var rows = new DatasetLoader().Load(dataset, Describe(dataset)).Rows;
 
-        Assert.Equal((values[^1] - mean) / deviation, rows.Features.Span[^1], tolerance: 1e-4);
+        Assert.Equal(Math.Clamp((values[^1] - mean) / deviation, -8, 8), rows.Features.Span[^1], tolerance: 1e-4);
+        Assert.Equal((values[0] - mean) / deviation, rows.Features.Span[0], tolerance: 1e-4);
+    }
+
+    [Fact]
+    public void Given_figures_set_no_limit()
+    {
+        var dataset = Dataset("5000", 1) with { Standardize = new() { Kind = "given", Mean = [0], Deviation = [2] }, ReportsSums = false };
+
+        Assert.Equal(2500, new DatasetLoader().Load(dataset, Describe(dataset)).Rows.Features.Span[^1]);
     }
 
     [Theory]
@@ -74,6 +84,9 @@ public sealed class FailedCellsTests : TemporaryFiles
     [InlineData("5000", 1, 0)]
     [InlineData("90000", 3, 0)]
     [InlineData("480", 30, 0)]
+    [InlineData("999", 30, 30)]
+    [InlineData("999", 500, 0)]
+    [InlineData("65535", 500, 500)]
     public void Only_a_label_that_surely_failed_costs_its_row(string cell, int times, int lost)
     {
         var dataset = OfNumbers(Dataset(cell, times));

@@ -223,8 +223,16 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             KeepsFailedReads = description is not { SkipsFailedReads: true },
         };
 
+    // Autoencoders and textures have no limit in their predictors, but a failed read must not ruin their training.
     private static FeatureStatistics? ForRows(FeatureStatistics? figures, RowTable table, int[] rows, DataDescription? description) =>
-        figures is not null && description is { SkipsFailedReads: true } ? figures with { Failed = FailedCells.In(table, rows) } : figures;
+        figures is null
+            ? null
+            : description switch
+            {
+                { LimitsFeatures: true } => figures with { LimitsFeatures = true },
+                { SkipsFailedReads: true } and ({ PredictsInput: true } or { IsTexture: true }) => figures with { Failed = FailedCells.In(table, rows) },
+                _ => figures,
+            };
 
     private static SourceSpec ReadFor(DatasetSpec dataset, SourceSpec source) =>
         dataset.IsSolved ? source with { MaxPixelBytes = 0 } : source;

@@ -1,3 +1,4 @@
+using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using static System.FormattableString;
@@ -26,7 +27,7 @@ internal static class NetworkCode
         var width = model.Row.Scales.Count;
         int[] sizes = [width, 0];
         var side = 0;
-        var (inputs, standardized) = (width, WriteScales(source, model.Row));
+        var (inputs, standardized) = (width, WriteScales(source, model));
         List<string> steps = [Each(inputs, $"a[i] = {standardized};")];
         foreach (var (number, layer) in model.Layers.Index())
         {
@@ -71,13 +72,23 @@ internal static class NetworkCode
     }
 
     // Returns the expression that standardizes a value.
-    private static string WriteScales(CSource source, RowCode row)
+    private static string WriteScales(CSource source, ExportedModel model)
     {
+        var row = model.Row;
         source.Code("/* The network. A center is a mean that is rounded to float, and its offset corrects this rounding. */");
         source.Floats("centers", row.Scales.Select(static scale => scale.Center));
         source.Floats("factors", row.Scales.Select(static scale => (float)(scale.Scale / scale.Deviation)));
         source.Floats("offsets", row.Scales.Select(static scale => scale.Of(scale.Center)));
-        return $"{(row.FillsMissing ? "isnan(row[i]) ? 0.0f : " : "")}(row[i] - $_centers[i]) * $_factors[i] + $_offsets[i]";
+        var value = "(row[i] - $_centers[i]) * $_factors[i] + $_offsets[i]";
+        if (model.Description.LimitsFeatures)
+        {
+            var most = Invariant($"{DataDescription.MostDeviations:F1}f");
+            source.Function("float $_limited(float value)", [$"return value < -{most} ? -{most} : value > {most} ? {most} : value;"]);
+            source.Reserve(100, 0);
+            value = $"isinf(row[i]) ? row[i] : $_limited({value})";
+        }
+
+        return row.FillsMissing ? $"isnan(row[i]) ? 0.0f : {value}" : value;
     }
 
     private static string Each(int count, string statement) => Invariant($"for (int32_t i = 0; i < {count}; i++) {statement}");

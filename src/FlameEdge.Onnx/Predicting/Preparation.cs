@@ -56,9 +56,16 @@ internal sealed class Preparation
         {
             features = (features - mean) / deviation;
             features = _writer.Op("IsNaN", features).Choose(_writer.Scalar(0), features);
+            features = _description.LimitsFeatures ? Limited(features) : features;
         }
 
         return _writer.Op("Cast", [features], Attributes.Of("to", (long)DataType.Float));
+    }
+
+    private Value Limited(Value features)
+    {
+        const float Most = (float)DataDescription.MostDeviations;
+        return _writer.Op("IsInf", features).Choose(features, _writer.Op("Clip", features, _writer.Scalar(-Most), _writer.Scalar(Most)));
     }
 
     private Value Measured() =>

@@ -100,6 +100,25 @@ public sealed class HeaderTests : Tool
         await CheckAsync(bench, Rows(200, 202_650), compiler);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)] // A predictor of release 0.5.0.
+    public async Task A_predictor_and_its_header_have_the_limit_of_training(bool isLimited)
+    {
+        DescribedFeature[] features = [new() { Column = "a", Mean = [10], Deviation = [2] }, new() { Column = "b", Mean = [0], Deviation = [1] }];
+        var description = Press with { Standardize = "pooled", Features = features, SkipsFailedReads = isLimited };
+        using var bench = new HeaderBench(Untrained(Folder, description));
+        float[] rows = [26, -8, 60, -30, 25, -7];
+        await bench.ExportAsync();
+        await bench.CompileAsync();
+
+        var found = await bench.RunAsync(rows);
+
+        Assert.Equal(isLimited, found[0].Scores.SequenceEqual(found[1].Scores));
+        Assert.NotEqual(found[0].Scores, found[2].Scores);
+        await bench.CompareAsync(rows, found);
+    }
+
     [Fact]
     public async Task Without_standardization_a_missing_value_gives_no_class()
     {

@@ -23,6 +23,9 @@ public sealed record DataDescription
     /// <summary>The format version of forecasts that learn the change. Releases up to 0.4.0 would take it for the value.</summary>
     internal const int ChangeVersion = 4;
 
+    /// <summary>Twice the end of the trees' bins. A real extreme that is cut off here is still learned as an extreme.</summary>
+    internal const double MostDeviations = 8;
+
     /// <summary>The name of an autoencoder's score.</summary>
     internal static readonly NumberLabel Reconstruction = new("reconstruction", null, 0, 1);
 
@@ -166,6 +169,17 @@ public sealed record DataDescription
 
     /// <summary>True if the network has the steps of a predictor in front, and so takes rows as they are measured.</summary>
     internal bool IsScaledInModel => KeepsScale && Standardize == "none";
+
+    /// <summary>True if training and predictors cut each finite feature off at <see cref="MostDeviations"/> from its mean.</summary>
+    /// <remarks>An autoencoder must see how far a value is. Given and neutral figures do not tell how far it is.</remarks>
+    internal bool LimitsFeatures =>
+        this is { SkipsFailedReads: true, PredictsInput: false, Shape: null or [_] }
+        && (Standardize == "local" || (Standardize == "pooled" && !HasNeutralScale));
+
+    private bool HasNeutralScale =>
+        KeepsScale
+        && (Mean ?? Features.SelectMany(static feature => feature.Mean ?? [])).All(static mean => mean == 0)
+        && (Deviation ?? Features.SelectMany(static feature => feature.Deviation ?? [])).All(static deviation => deviation == 1);
 
     /// <summary>True if the model's outputs are changes, to which a predictor adds the present values.</summary>
     internal bool LearnsChange => Measured?.Any(static label => label.IsChange) == true;
