@@ -51,7 +51,16 @@ public sealed class FailedCellsTests : TemporaryFiles
     [Fact]
     public void Given_figures_set_no_limit()
     {
-        var dataset = Dataset("5000", 1) with { Standardize = new() { Kind = "given", Mean = [0], Deviation = [2] }, ReportsSums = false };
+        var dataset = Dataset("5000", 1) with
+        {
+            Standardize = new()
+            {
+                Kind = "given",
+                Mean = [0],
+                Deviation = [2],
+            },
+            ReportsSums = false,
+        };
 
         Assert.Equal(2500, new DatasetLoader().Load(dataset, Describe(dataset)).Rows.Features.Span[^1]);
     }

@@ -58,7 +58,7 @@ internal abstract class FeatureColumn(int width)
                     )
             ),
             "compass" => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
-            _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? []),
+            _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? [], feature.Comparer),
         };
 
     private static string[] Names(string column, string kind, IReadOnlyList<string> values) =>
@@ -161,9 +161,10 @@ internal abstract class FeatureColumn(int width)
     }
 
     // All zeros for a text that is missing or not among the values.
-    private sealed class CategoryColumn(TextColumn? column, IReadOnlyList<string> values) : FeatureColumn(values.Count)
+    private sealed class CategoryColumn(TextColumn? column, IReadOnlyList<string> values, StringComparer comparer)
+        : FeatureColumn(values.Count)
     {
-        private readonly int[] _places = PlacesOf(column?.Distinct ?? [], values);
+        private readonly int[] _places = PlacesOf(column?.Distinct ?? [], values, comparer);
 
         public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
         {
@@ -177,9 +178,12 @@ internal abstract class FeatureColumn(int width)
             }
         }
 
-        private static int[] PlacesOf(IReadOnlyList<string> texts, IReadOnlyList<string> values)
+        private static int[] PlacesOf(IReadOnlyList<string> texts, IReadOnlyList<string> values, StringComparer comparer)
         {
-            var places = values.Index().ToDictionary(value => value.Item, value => value.Index, StringComparer.Ordinal);
+            var places = values
+                .Index()
+                .DistinctBy(value => value.Item, comparer)
+                .ToDictionary(value => value.Item, value => value.Index, comparer);
             return [.. texts.Select(text => places.GetValueOrDefault(text, -1))];
         }
     }

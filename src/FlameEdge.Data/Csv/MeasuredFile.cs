@@ -108,6 +108,7 @@ internal sealed class MeasuredFile : IMeasuredRows
                     .SelectMany(column => CsvFaults.Warnings(_table, column))
                     .Distinct()
                     .Select(warning => warning.Whole),
+                .. UnknownTexts(),
                 .. _labels?.Unknown ?? [],
             ];
 
@@ -331,10 +332,30 @@ internal sealed class MeasuredFile : IMeasuredRows
         // Compass points may be in lower case.
         var isCompass = _features[name].All(feature => feature.Kind == "compass");
 
-        // A model of version 59fe7813 may know a text in a Unicode form other than the composed one.
-        var known = _features[name].SelectMany(static feature => feature.Values ?? []).ToLookup(ComposedText.Of, StringComparer.Ordinal);
+        var known = KnownTexts(name);
         string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
         return [.. Enumerable.Range(first, count).Select(row => _others.Contains(row) ? string.Empty : distinct[column.Code(row)])];
+    }
+
+    // A model of version 59fe7813 may know a text in a Unicode form other than the composed one.
+    private ILookup<string, string> KnownTexts(string name) =>
+        _features[name]
+            .SelectMany(static feature => feature.Values ?? [])
+            .ToLookup(ComposedText.Of, _features[name].FirstOrDefault(static feature => feature.IgnoresCase)?.Comparer);
+
+    private string[] UnknownTexts()
+    {
+        string[] unknown =
+        [
+            .. from name in _description.Categories
+            let known = KnownTexts(name)
+            from text in Texts(name)?.Distinct ?? []
+            where text.Length > 0 && !known.Contains(text)
+            select $"'{PlainText.Short(text)}' in '{PlainText.Short(name)}'",
+        ];
+        return unknown.Length == 0
+            ? []
+            : [$"{Name}: the model has not learned {ShortList.Of(unknown, most: 8)}; such a text counts as an empty cell."];
     }
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>

@@ -230,7 +230,10 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             : description switch
             {
                 { LimitsFeatures: true } => figures with { LimitsFeatures = true },
-                { SkipsFailedReads: true } and ({ PredictsInput: true } or { IsTexture: true }) => figures with { Failed = FailedCells.In(table, rows) },
+                { SkipsFailedReads: true } and ({ PredictsInput: true } or { IsTexture: true }) => figures with
+                {
+                    Failed = FailedCells.In(table, rows),
+                },
                 _ => figures,
             };
 

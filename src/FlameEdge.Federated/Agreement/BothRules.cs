@@ -42,10 +42,13 @@ internal static class BothRules
     /// Merges reports into one description under the given rules. Sources that these rules reject are left out, unless all are rejected.
     /// </summary>
     /// <exception cref="DatasetException">All reports contradict each other, or no column can be learned from.</exception>
-    public static MergedData Merge(IReadOnlyList<SourceReport> reports, int rules)
+    public static MergedData Merge(IReadOnlyList<SourceReport> reports, int rules, bool ignoresCase = true)
     {
         var takesAll = rules == DataRules.Former || reports.All(static report => report.IsRefused);
-        var merged = DescriptionMerge.Of([.. reports.Where(report => takesAll || !report.IsRefused).Select(report => report.By(rules))]);
+        var merged = DescriptionMerge.Of(
+            [.. reports.Where(report => takesAll || !report.IsRefused).Select(report => report.By(rules))],
+            ignoresCase
+        );
         return merged with { Description = merged.Description with { Rules = rules } };
     }
 

@@ -172,7 +172,11 @@ internal sealed partial class DataAgreement(
             // A model file numbers the classes and categories itself. Otherwise those that the floor withholds must keep their places.
             var followsFile = await FollowsFileAsync(cancellationToken);
             var rules = await _store.RulesAsync(cancellationToken);
-            var merged = BothRules.Merge([(followsFile ? report : report.With(OwnNames.Restore)).With(LabelMerge.WithoutSums)], rules);
+            var merged = BothRules.Merge(
+                [(followsFile ? report : report.With(OwnNames.Restore)).With(LabelMerge.WithoutSums)],
+                rules,
+                ignoresCase: _knowsScales
+            );
             var own = DescribedFigures.Without(merged.Description) with { SkipsFailedReads = _knowsScales };
             Description = followsFile
                 ? await ContinueAsync(own, [report], cancellationToken)

@@ -108,7 +108,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
                 .Select(static pair =>
                     KnownData.Listed(
                         $"in the column '{pair.Own.Column}' the value",
-                        (pair.Own.Values ?? []).Except(pair.Known?.Values ?? [], StringComparer.Ordinal)
+                        (pair.Own.Values ?? []).Except(pair.Known?.Values ?? [], pair.Known?.Comparer)
                     )
                 )
                 .FirstOrDefault(static lack => lack is not null);

@@ -74,5 +74,5 @@ internal static class KnownData
 
     private static bool Has(DescribedFeature known, DescribedFeature present) =>
         (known.Column, known.Kind, known.Period, known.Offset) == (present.Column, present.Kind, present.Period, present.Offset)
-        && !(present.Values ?? []).Except(known.Values ?? [], StringComparer.Ordinal).Any();
+        && !(present.Values ?? []).Except(known.Values ?? [], known.Comparer).Any();
 }

@@ -135,15 +135,30 @@ internal sealed class ColumnFeatures
     // The index of each text, int64 [rows, 1]. An unknown text gets the number of known texts.
     private Value Code(DescribedFeature feature, IReadOnlyList<string> texts)
     {
+        var keys = texts
+            .Index()
+            .SelectMany(text => SpellingsOf(feature, text.Item), static (text, key) => (Key: key, Index: (long)text.Index))
+            .DistinctBy(static one => one.Key, StringComparer.Ordinal)
+            .ToList();
         var code = _writer.Op(
             "LabelEncoder",
             [_texts[feature.Column]],
-            Attributes.Of("keys_strings", texts),
-            Attributes.Of("values_int64s", Enumerable.Range(0, texts.Count).Select(index => (long)index)),
+            Attributes.Of("keys_strings", keys.ConvertAll(static one => one.Key)),
+            Attributes.Of("values_int64s", keys.Select(static one => one.Index)),
             Attributes.Of("default_int64", (long)texts.Count)
         );
         _graph.Node[^1].Domain = PredictorGraph.MlDomain;
         return code;
+    }
+
+    // ONNX folds the case only with a locale, which a gateway may lack. So the graph lists the usual spellings.
+    private static IEnumerable<string> SpellingsOf(DescribedFeature feature, string text)
+    {
+        var lower = string.Concat(text.Select(char.ToLowerInvariant));
+        string[] usual = [text, text.ToUpperInvariant(), lower, string.Concat(text.Take(1).Concat(lower.Skip(1)).Select(Capital))];
+        return usual.Where(spelling => feature.Comparer.Equals(spelling, text));
+
+        static char Capital(char letter, int at) => at == 0 ? char.ToUpperInvariant(letter) : letter;
     }
 
     // Selects the column of each feature, and repeats each column the given number of times.

@@ -15,7 +15,7 @@ internal sealed class TextInput
     private readonly bool _isCompass;
 
     // The model's categories by their composed Unicode form. An older model may know a text in another form.
-    private readonly Dictionary<string, string> _known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _known;
 
     public TextInput(DataDescription description, string column, MissingMarks missing)
     {
@@ -23,6 +23,7 @@ internal sealed class TextInput
         _missing = missing;
         var features = description.Features.Where(feature => feature.Input == column).ToList();
         _isCompass = features.TrueForAll(static feature => feature.Kind == "compass");
+        _known = new(features.Find(static feature => feature.IgnoresCase)?.Comparer);
         foreach (var text in features.SelectMany(static feature => feature.Values ?? []))
         {
             _known[ComposedText.Of(text)] = text;

@@ -105,7 +105,21 @@ public sealed class HeaderTests : Tool
     [InlineData(false)] // A predictor of release 0.5.0.
     public async Task A_predictor_and_its_header_have_the_limit_of_training(bool isLimited)
     {
-        DescribedFeature[] features = [new() { Column = "a", Mean = [10], Deviation = [2] }, new() { Column = "b", Mean = [0], Deviation = [1] }];
+        DescribedFeature[] features =
+        [
+            new()
+            {
+                Column = "a",
+                Mean = [10],
+                Deviation = [2],
+            },
+            new()
+            {
+                Column = "b",
+                Mean = [0],
+                Deviation = [1],
+            },
+        ];
         var description = Press with { Standardize = "pooled", Features = features, SkipsFailedReads = isLimited };
         using var bench = new HeaderBench(Untrained(Folder, description));
         float[] rows = [26, -8, 60, -30, 25, -7];

@@ -27,6 +27,14 @@ public sealed record DescribedFeature
     /// <summary>The texts of a category, in the order of the features; null for other kinds.</summary>
     public IReadOnlyList<string>? Values { get; init; }
 
+    /// <summary>True if a text counts as one of <see cref="Values"/> in any letter case. Releases up to 0.5.0 kept the cases apart.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IgnoresCase { get; init; }
+
+    /// <summary>Compares a text with <see cref="Values"/>.</summary>
+    internal StringComparer Comparer => IgnoresCase ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
+
     /// <summary>The mean of each feature of the column, after scaling; null without a common mean, and for a category.</summary>
     public IReadOnlyList<double>? Mean { get; init; }
 
@@ -79,4 +87,8 @@ public sealed record DescribedFeature
             "category" => Values?.Count ?? 0,
             _ => 2,
         };
+
+    /// <summary>A category with the first spelling of each text. Other kinds stay as they are.</summary>
+    internal DescribedFeature WithoutCase() =>
+        Values is null ? this : this with { Values = [.. Values.Distinct(StringComparer.OrdinalIgnoreCase)], IgnoresCase = true };
 }

@@ -7,8 +7,9 @@ internal static class DescriptionMerge
 {
     /// <summary>Merges reports.</summary>
     /// <param name="reports">In the order of the job's datasets; at least one.</param>
+    /// <param name="ignoresCase">False for a run that has begun with a category for each spelling.</param>
     /// <exception cref="DatasetException">All reports contradict each other, or no column can be learned from.</exception>
-    public static MergedData Of(IReadOnlyList<SourceReport> reports)
+    public static MergedData Of(IReadOnlyList<SourceReport> reports, bool ignoresCase = true)
     {
         reports = PictureMerge.Alike(reports);
         var refused = Contradicting(reports);
@@ -72,7 +73,7 @@ internal static class DescriptionMerge
             Scale = first.Scale,
             Standardize = first.Standardize,
             Rows = taken.Sum(report => report.Report.Rows),
-            Features = columns.Features,
+            Features = ignoresCase ? [.. columns.Features.Select(static feature => feature.WithoutCase())] : columns.Features,
             Shape = first.Shape,
             Window = window,
         };

@@ -21,7 +21,7 @@ internal sealed record OwnNames(IReadOnlyList<ReportedClass> Classes, IReadOnlyL
             : description with
             {
                 Classes = report is { Labels: LabelKind.Names, NamedClasses: null }
-                    ? Only(report.Classes.Select(static found => found.Name), description.Classes)
+                    ? Only(report.Classes.Select(static found => found.Name), description.Classes, StringComparer.Ordinal)
                     : description.Classes,
                 Features =
                 [
@@ -29,7 +29,7 @@ internal sealed record OwnNames(IReadOnlyList<ReportedClass> Classes, IReadOnlyL
                         feature.Values is { } values
                             ? feature with
                             {
-                                Values = Only(ValuesOf(feature, report.Columns) ?? [], values),
+                                Values = Only(ValuesOf(feature, report.Columns) ?? [], values, feature.Comparer),
                             }
                             : feature
                     ),
@@ -39,9 +39,9 @@ internal sealed record OwnNames(IReadOnlyList<ReportedClass> Classes, IReadOnlyL
     private static IReadOnlyList<string>? ValuesOf(DescribedFeature feature, IReadOnlyList<DescribedFeature> among) =>
         among.FirstOrDefault(other => other.Column == feature.Column && other.Kind == feature.Kind)?.Values;
 
-    private static string[] Only(IEnumerable<string> named, IReadOnlyList<string> all)
+    private static string[] Only(IEnumerable<string> named, IReadOnlyList<string> all, StringComparer comparer)
     {
-        var known = named.ToHashSet(StringComparer.Ordinal);
-        return [.. all.Select((name, at) => known.Contains(name) ? name : $"(withheld {at + 1})")];
+        var known = named.ToHashSet(comparer);
+        return [.. all.Select((name, at) => known.TryGetValue(name, out var spelling) ? spelling : $"(withheld {at + 1})")];
     }
 }
