@@ -95,13 +95,13 @@ public sealed class HoldOutTests : TemporaryFiles
         var source = new SourceSpec
         {
             Format = "csv",
-            Paths = [Write("data.csv", "a,label\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n50,0\n52,0\n")],
+            Paths = [Write("data.csv", "a,label\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n7,0\n9,0\n")],
             Label = "label",
         };
         var dataset = ReferenceSpecs.Dataset(source, null, new() { Kind = "local" }) with { HoldOut = 0.2 };
 
         Assert.Equal([-1, 1, -1, 1, -1, 1, -1, 1], new DatasetLoader().Load(dataset).Features.ToArray());
-        Assert.Equal([48, 50], new DatasetLoader().Load(dataset with { IsScored = true }).Features.ToArray());
+        Assert.Equal([5, 7], new DatasetLoader().Load(dataset with { IsScored = true }).Features.ToArray());
     }
 
     [Fact]
