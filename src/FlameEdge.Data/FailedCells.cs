@@ -63,6 +63,16 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
         return rows;
     }
 
+    /// <summary>The places of the failed reads among the values of a measured label.</summary>
+    public static int[] Among(double[] labels)
+    {
+        int[] rows = [.. Enumerable.Range(0, labels.Length)];
+        var search = new FailedReadSearch(Sample(rows, SampleRows).Select(row => labels[row]));
+        Array.ForEach(labels, search.Add);
+        var range = search.SoundRange(isLabel: true);
+        return Array.FindAll(rows, row => IsOutside(labels[row], range));
+    }
+
     /// <summary>Replaces each failed read in whole rows with the nearest sound value, for the sums of a scale.</summary>
     public void Replace(Span<double> rows)
     {

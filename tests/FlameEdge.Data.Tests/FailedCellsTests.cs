@@ -1,5 +1,6 @@
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data;
@@ -89,14 +90,14 @@ public sealed class FailedCellsTests : TemporaryFiles
     [InlineData("4294967295", 1, 1)]
     [InlineData("-9999", 30, 30)]
     [InlineData("3e38", 1, 1)]
-    [InlineData("54500", 1, 1)] // The total of the others.
+    [InlineData("54500", 1, 1, "sums up other rows")]
     [InlineData("5000", 1, 0)]
     [InlineData("90000", 3, 0)]
     [InlineData("480", 30, 0)]
     [InlineData("999", 30, 30)]
     [InlineData("999", 500, 0)]
     [InlineData("65535", 500, 500)]
-    public void Only_a_label_that_surely_failed_costs_its_row(string cell, int times, int lost)
+    public void Only_a_label_that_surely_failed_costs_its_row(string cell, int times, int lost, string note = "failed read")
     {
         var dataset = OfNumbers(Dataset(cell, times));
 
@@ -105,7 +106,25 @@ public sealed class FailedCellsTests : TemporaryFiles
 
         Assert.Equal(1000 + times - lost, new DatasetLoader().Load(dataset, description).Rows.Count);
         Assert.Equal(lost > 0, description.Measured![0].Deviation < 3);
-        Assert.Equal(lost > 0, report.Warnings.Any(static line => line.Contains("failed read", StringComparison.Ordinal)));
+        Assert.Equal(lost > 0, report.Warnings.Any(line => line.Contains(note, StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(true, double.NaN)]
+    [InlineData(false, 65535)] // A predictor of release 0.5.0.
+    public void A_file_to_predict_has_a_gap_for_a_failed_label(bool skips, double expected)
+    {
+        var dataset = OfNumbers(Dataset("65535", 1));
+        var description = Describe(dataset) with { SkipsFailedReads = skips, Features = [new() { Column = "heat" }] };
+
+        var file = MeasuredFile.Read(dataset.Source!.Paths[0], description);
+
+        Assert.Equal([59, (float)expected], file.Rows(999, 2).Numbers);
+        Assert.Equal([59, expected], file.Measured!.Values.Span[999..].ToArray());
+        Assert.Equal(
+            skips,
+            file.Warnings.Any(static line => line.Contains(":1002: column 'heat' holds the failed read 65535", StringComparison.Ordinal))
+        );
     }
 
     [Fact]

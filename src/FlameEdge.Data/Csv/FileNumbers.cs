@@ -12,7 +12,7 @@ internal static class FileNumbers
     /// <param name="description">The model's data description, which has measured labels.</param>
     /// <param name="times">The file's time line; null if it has no times.</param>
     /// <param name="others">The file's rows that are not scored.</param>
-    public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times, OtherSeries others)
+    public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times, OtherSeries others, FailedLabels failed)
     {
         // The caller has checked that the labels are measured.
         NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)];
@@ -38,20 +38,21 @@ internal static class FileNumbers
         for (var at = 0; at < values.Length; at++)
         {
             var row = at / labels.Length;
-            var column = columns[at % labels.Length];
+            var (name, column) = (labels[at % labels.Length].Column, columns[at % labels.Length]);
             var place =
                 times?.Twins.ContainsKey(row) == true ? -1
                 : later is null ? row
                 : later[row]; // A repeated row is scored once.
-            values[at] = place < 0 || place == table.SumRow || others.Contains(row) ? double.NaN : column[place];
+            values[at] = place < 0 || place == table.SumRow || others.Contains(row) ? double.NaN : failed.ValueOf(name, column, place);
             if (last.Length > 0)
             {
-                last[at] = column[row];
+                last[at] = failed.ValueOf(name, column, row);
+                values[at] = double.IsNaN(last[at]) && !double.IsNaN(column[row]) ? double.NaN : values[at]; // A run scores no such row.
             }
 
             if (before is not null)
             {
-                lastWeek[at] = before[row] < 0 ? double.NaN : column[before[row]];
+                lastWeek[at] = before[row] < 0 ? double.NaN : failed.ValueOf(name, column, before[row]);
             }
         }
 

@@ -26,6 +26,7 @@ internal sealed class MeasuredFile : IMeasuredRows
     private readonly MeasuredColumns _columns;
     private readonly ILookup<string, DescribedFeature> _features;
     private readonly OtherSeries _others;
+    private readonly FailedLabels _failed;
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
     private readonly Dictionary<string, WrittenClock> _calendar;
@@ -42,6 +43,7 @@ internal sealed class MeasuredFile : IMeasuredRows
         }
 
         _others = new(description, table);
+        _failed = new(table, description);
         var times = TimesOf(table, description, _others, _timeNotes);
         _older = description
             .Features.Where(feature => feature.IsOlder && !table.Has(feature.Input))
@@ -54,7 +56,7 @@ internal sealed class MeasuredFile : IMeasuredRows
         _windows = window is null ? null : new(table, window, description, _labels);
         Measured =
             description.Measured is not { } measured ? null
-            : _windows is null ? FileNumbers.Of(table, description, times, _others)
+            : _windows is null ? FileNumbers.Of(table, description, times, _others, _failed)
             : _windows.MeansOf(measured);
         DecimalMark = _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
@@ -108,6 +110,7 @@ internal sealed class MeasuredFile : IMeasuredRows
                     .SelectMany(column => CsvFaults.Warnings(_table, column))
                     .Distinct()
                     .Select(warning => warning.Whole),
+                .. _failed.Warnings,
                 .. UnknownTexts(),
                 .. _labels?.Unknown ?? [],
             ];
@@ -187,7 +190,7 @@ internal sealed class MeasuredFile : IMeasuredRows
         foreach (var (at, name) in _columns.Numbers.Index())
         {
             var values = Numbers(name)?.Values;
-            var places = _older.GetValueOrDefault(name).Places;
+            var (column, places) = _older.GetValueOrDefault(name);
             var clock = _calendar.GetValueOrDefault(name);
             for (var row = 0; row < count; row++)
             {
@@ -198,7 +201,8 @@ internal sealed class MeasuredFile : IMeasuredRows
                 numbers[(row * width) + at] = (float)(
                     place < 0 ? double.NaN
                     : clock is not null ? CalendarFeatures.ValueOf(name, clock.Seconds[place])
-                    : values?[place] ?? double.NaN
+                    : values is null ? double.NaN
+                    : _failed.ValueOf(column ?? name, values, place)
                 );
             }
         }
