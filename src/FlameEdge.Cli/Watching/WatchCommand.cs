@@ -172,17 +172,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
 
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
-        var search = SearchOf(isSearching, file.Exists);
-        if (file.Exists)
-        {
-            WatchFilters.Apply(file, request.Filters).ForEach(screen.Line);
-        }
-
-        if (!isSearching && request.Filters.Count > 0)
-        {
-            search?.Write(request.Folder.SearchFile, file.Files);
-        }
-
+        var search = ApplyFilters(file, isSearching);
         var settled = request with { Mqtt = mqtt, Sensors = known?.SensorBroker ?? request.Sensors };
         await using var finds = search is not null ? new FoundSensors(settled, search, file, _name, screen, time) : null;
         _fields.Search = finds;
@@ -226,6 +216,22 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             agent.Change(changed);
             file.KeepAsGood();
         }
+    }
+
+    private SearchFile? ApplyFilters(GatewayFile file, bool isSearching)
+    {
+        var search = SearchOf(isSearching, file.Exists);
+        if (file.Exists)
+        {
+            WatchFilters.Apply(file, request.Filters).ForEach(screen.Line);
+        }
+
+        if (!isSearching && request.Filters.Count > 0)
+        {
+            search?.Write(request.Folder.SearchFile, file.Files);
+        }
+
+        return search;
     }
 
     // A start without a filter keeps the last ones.
