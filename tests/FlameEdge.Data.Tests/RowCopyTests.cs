@@ -87,6 +87,13 @@ public sealed class RowCopyTests : TemporaryFiles
         Assert.Equal("> 50 50, ≤ 50 100", Run(Rows(1000, 100, "2.5"), static source => source with { Bands = [50] }));
     }
 
+    [Fact]
+    public void A_class_below_the_floor_does_not_reach_it_through_its_own_copies()
+    {
+        Run([.. s_january, .. Rows(700, 3, "rare")]);
+        Assert.Equal("broken 50, ok 600", Run([.. s_january, .. Rows(800, 3, "rare")]));
+    }
+
     private static float Heat(int row) => row * 37 % 10_007;
 
     private static float Amps(int row) => row * 91 % 9973;

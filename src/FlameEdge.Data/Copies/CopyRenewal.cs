@@ -18,7 +18,9 @@ internal sealed record CopyRenewal(RowCopies Copies, IReadOnlyList<ClassCopies> 
         var hasOtherUnit = units?.Any(one => ColumnUnits.Differ(stored.Units?.GetValueOrDefault(one.Key), one.Value)) == true;
         stored = stored.Meaning == present.Meaning && !hasOtherUnit ? stored : RowCopies.None;
         var excluded = Array.FindAll(stored.Classes, present.Excludes);
-        var former = stored.Classes.Except(excluded).ToList();
+
+        // The files may have a few rows again in another form, which would count twice for the floor.
+        var former = stored.Classes.Except(excluded).Where(ofClass => floor.Names(ofClass.Rows.Length)).ToList();
         var names = present.Classes.Union(former.Select(static ofClass => ofClass.Name), StringComparer.OrdinalIgnoreCase).ToList();
         var most = (int)Math.Min(RowCopies.OfClass, MaxValues / Math.Max(1, (long)names.Count * (present.Columns.Length + 2)));
         var copies = present.Classes.ToDictionary(static name => name, name => present.Copy(name, most), StringComparer.OrdinalIgnoreCase);

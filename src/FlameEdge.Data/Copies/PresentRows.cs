@@ -68,11 +68,12 @@ internal sealed class PresentRows
             ? Report.NamedClasses?.Contains(copies.Name, StringComparer.OrdinalIgnoreCase) == false
             : copies.Label >= (Report.ClassCount ?? Report.NamedClasses?.Count);
 
-    /// <summary>The copies with the present columns; null if they lack a measured one.</summary>
+    /// <summary>The copies with the present columns; null if they lack a measured one, or all texts of a column.</summary>
     public ClassCopies? Fit(ClassCopies copies)
     {
         var places = ColumnPlaces.Of(Columns, copies.Columns);
         var lacksColumn = places.Index().Any(place => place.Item < 0 && (Table.IsMeasured is [] || Table.IsMeasured[place.Index]));
+        lacksColumn |= Report.Columns.Any(column => !NamesOf([column]).Intersect(copies.Columns).Any());
         return lacksColumn ? null : copies with { Columns = Columns, Rows = Array.ConvertAll(copies.Rows, Pick) };
 
         KeptRow Pick(KeptRow row) => row with { Values = Array.ConvertAll(places, place => place < 0 ? 0 : row.Values[place]) };
