@@ -25,7 +25,9 @@ public class SummaryRowsTests : TimedFiles
 
     [Theory]
     [InlineData("2026-03-02 10:00", "Total,30,", 0)]
-    [InlineData("7", "\"Sum:\",30,4|AVERAGE,3,1", 0)]
+    [InlineData("7", "\"Sum:\",30,4", 0)]
+    [InlineData("1{0}", "\"Sum:\",30,4|AVERAGE,3,1", 0)]
+    [InlineData("7", "max,3,1", 1)]
     [InlineData("02.03.2026", ",,|Min,1,1|Max,5,1|Mittelwert,3,1", 0)]
     [InlineData("press", "Total,30,", 0)]
     [InlineData("good", "average,3,", 1)]
@@ -33,7 +35,8 @@ public class SummaryRowsTests : TimedFiles
     [InlineData("7", "max,3,worn", 1)]
     public void They_are_skipped_with_a_note_unless_the_word_may_be_a_name(string first, string lines, int kept)
     {
-        var path = Write("log.csv", $"a,b,c\n{string.Concat(Enumerable.Repeat($"{first},3,1\n", 10))}{lines.Replace('|', '\n')}\n");
+        var rows = Enumerable.Range(0, 10).Select(row => $"{first.Replace("{0}", $"{row}", StringComparison.Ordinal)},3,1\n");
+        var path = Write("log.csv", $"a,b,c\n{string.Concat(rows)}{lines.Replace('|', '\n')}\n");
 
         var table = CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new());
 

@@ -42,11 +42,11 @@ internal sealed record CsvForm(
             ? unit
             : string.Empty;
 
-    /// <summary>The result of <see cref="SummaryRows.StartWithDigits"/>; null for rows that no spreadsheet has written.</summary>
-    public bool? StartsWithDigits { get; init; }
+    /// <summary>What the first column holds; null for rows that no spreadsheet has written.</summary>
+    public FirstColumn? FirstColumn { get; init; }
 
     /// <summary>True for a line of totals, averages or the like.</summary>
-    public bool IsSummary(CsvRecords records) => StartsWithDigits is { } digits && SummaryRows.IsOne(records, digits);
+    public bool IsSummary(CsvRecords records) => FirstColumn is { } first && SummaryRows.IsOne(records, first);
 
     /// <summary>True for a record below the header that is not blank.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());

@@ -139,7 +139,7 @@ internal static class FormFinder
             notes
         )
         {
-            StartsWithDigits = SummaryRows.StartWithDigits(layout.Records.Skip(row).Select(static record => record.Cells)),
+            FirstColumn = SummaryRows.FirstColumnOf(layout.Records.Skip(row).Select(static record => record.Cells)),
         };
     }
 

@@ -22,10 +22,19 @@ internal static class SummaryRows
         StringComparer.OrdinalIgnoreCase
     ).GetAlternateLookup<ReadOnlySpan<char>>();
 
-    /// <summary>True if the first column holds times or numbers, so that a word such as <c>average</c> is no class there.</summary>
-    public static bool StartWithDigits(IEnumerable<string[]> rows) =>
-        rows.Select(static row => row[0]).Where(static cell => cell.Length > 0).ToList() is var cells
-        && cells.SkipLast(Math.Min(MostLines, cells.Count / 2)).All(static cell => CsvLayout.IsNumber(cell) || TimeStamps.IsTime(cell));
+    /// <summary>What the first column of these rows holds. It decides whether a word such as <c>max</c> can be a class there.</summary>
+    public static FirstColumn FirstColumnOf(IEnumerable<string[]> rows)
+    {
+        var cells = rows.Select(static row => row[0]).Where(static cell => cell.Length > 0).ToList();
+        cells = cells[..^Math.Min(MostLines, cells.Count / 2)];
+        if (!cells.TrueForAll(static cell => CsvLayout.IsNumber(cell) || TimeStamps.IsTime(cell)))
+        {
+            return FirstColumn.Texts;
+        }
+
+        var repeats = 2 * cells.Distinct(StringComparer.Ordinal).Count() <= cells.Count;
+        return repeats && cells.TrueForAll(static cell => CsvLayout.IsNumber(cell)) ? FirstColumn.Levels : FirstColumn.Values;
+    }
 
     /// <summary>The last row if it holds the sum of a column, although no word marks it; otherwise -1.</summary>
     public static int SumRowOf(CsvTable table) => table.NumericColumns.Any(EndsWithSum) ? table.Count - 1 : -1;
@@ -40,8 +49,7 @@ internal static class SummaryRows
     }
 
     /// <summary>True for a record with such a word in its first cell, and nothing but numbers beside it.</summary>
-    /// <param name="startWithDigits">The result of <see cref="StartWithDigits"/> for the file.</param>
-    public static bool IsOne(CsvRecords records, bool startWithDigits)
+    public static bool IsOne(CsvRecords records, FirstColumn first)
     {
         // This runs for every row.
         if (records.Raw(0) is [] or [>= '0' and <= '9' or '-', ..] || !s_words.TryGetValue(records[0].TrimEnd(':'), out var word))
@@ -52,7 +60,7 @@ internal static class SummaryRows
         string[] cells = [.. Enumerable.Range(1, records.Count - 1).Select(column => records[column].ToString())];
         return Array.Exists(cells, CsvLayout.IsNumber)
             && Array.TrueForAll(cells, static cell => cell.Length == 0 || CsvLayout.IsNumber(cell))
-            && (startWithDigits || (s_sums.Contains(word) && cells.Contains(string.Empty)));
+            && (first == FirstColumn.Values || (s_sums.Contains(word) && (first == FirstColumn.Levels || cells.Contains(string.Empty))));
     }
 
     private static bool EndsWithSum(NumberColumn column)
