@@ -11,7 +11,10 @@ namespace FlameEdge.Federated.Trees;
 /// <summary>The aggregator's part in boosted trees: updates are sums over rows, and it grows trees from them.</summary>
 internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
 {
-    private readonly TreeGrower _grower = new(shape, job.Training.LearningRate, job.Seed);
+    private readonly TreeGrower _grower = new(shape, job.Training.LearningRate, job.Seed)
+    {
+        HasCategories = job.Datasets.Values.Any(static dataset => dataset.Source is { Categories.Count: > 0 }),
+    };
 
     /// <inheritdoc/>
     public ParameterLayout Layout => shape.Sums;

@@ -12,11 +12,12 @@ internal static class TreePlan
     /// <param name="seed">The job's seed.</param>
     /// <param name="gains">The total gain of each feature so far.</param>
     /// <param name="model">A model whose <c>grown</c> is up to date.</param>
-    public static void Draw(TreeShape shape, ulong seed, ReadOnlySpan<float> gains, Span<float> model)
+    /// <param name="hasCategories">True if texts add many features, which would crowd out the measured ones in an even draw.</param>
+    public static void Draw(TreeShape shape, ulong seed, ReadOnlySpan<float> gains, Span<float> model, bool hasCategories = false)
     {
         var trees = new TreeModel(shape, model);
         var random = new PortableRandom(seed, (ulong)trees.Grown);
-        var chances = Chances(gains);
+        var chances = Chances(gains, followsGains: hasCategories || gains.Length > ManyFeatures);
         var plan = model[trees.PlanRange];
         for (var level = 0; level < shape.Depth; level++)
         {
@@ -24,14 +25,14 @@ internal static class TreePlan
         }
     }
 
-    // With many features, half of a feature's chance follows its share of the gains.
-    private static double[] Chances(ReadOnlySpan<float> gains)
+    // With many features or with categories, half of a feature's chance follows its share of the gains.
+    private static double[] Chances(ReadOnlySpan<float> gains, bool followsGains)
     {
         var chances = new double[gains.Length];
         var total = 0.0;
         for (var feature = 0; feature < gains.Length; feature++)
         {
-            chances[feature] = gains.Length > ManyFeatures && gains[feature] > 0 ? gains[feature] : 0;
+            chances[feature] = followsGains && gains[feature] > 0 ? gains[feature] : 0;
             total += chances[feature];
         }
 
