@@ -6,7 +6,7 @@ namespace FlameEdge.Choosing;
 /// <summary>Compares the classes of a job's sites.</summary>
 internal static class SiteClasses
 {
-    /// <summary>True if a site has no row of a class that another site has.</summary>
+    /// <summary>True if a site has no row of a class that other sites have. A few stray labels make no class.</summary>
     /// <exception cref="Diagnostics.DatasetException">A table cannot be read.</exception>
     public static bool AreLacking(JobSpec job, Func<SourceSpec, string, CsvColumns, CsvTable> read)
     {
@@ -20,17 +20,21 @@ internal static class SiteClasses
         }
 
         var sites = Array.ConvertAll(sources, source => ClassesOf(source, read));
-        var all = sites.SelectMany(static classes => classes).Distinct(StringComparer.OrdinalIgnoreCase).Count();
-        return Array.Exists(sites, classes => classes.Count < all);
+        var classes = sites.SelectMany(static site => site).GroupBy(static one => one.Name, StringComparer.OrdinalIgnoreCase);
+        return classes.Any(one =>
+            RowFloor.Usual.Names(one.Sum(static part => part.Rows))
+            && Array.Exists(sites, site => !site.Exists(part => part.Name.Equals(one.Key, StringComparison.OrdinalIgnoreCase)))
+        );
     }
 
-    private static HashSet<string> ClassesOf(SourceSpec source, Func<SourceSpec, string, CsvColumns, CsvTable> read)
+    private static List<(string Name, long Rows)> ClassesOf(SourceSpec source, Func<SourceSpec, string, CsvColumns, CsvTable> read)
     {
         var label = source.Label ?? string.Empty;
         return source
-            .Paths.SelectMany(path => read(source, path, new([], [label], [], FindNumbers: false)).Texts(label)?.Distinct ?? [])
-            .Where(static text => text.Length > 0)
-            .Select(LabelledRow.ClassOf)
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+            .Paths.Select(path => read(source, path, new([], [label], [], FindNumbers: false)).Texts(label))
+            .SelectMany(static column => column?.Distinct.Zip(column.Counts()) ?? [])
+            .Where(static one => one.First.Length > 0)
+            .Select(static one => (LabelledRow.ClassOf(one.First), one.Second))
+            .ToList();
     }
 }
