@@ -20,6 +20,10 @@ internal static class FlooredReport
         {
             report = TableMoments.AddTo(report, SparseFeatures.Without(floor, chosen.Table, counts), chosen.Rows);
         }
+        else if (report is { Standardize: "pooled", IsScored: false })
+        {
+            report = report with { HasFailedReads = FailedCells.In(chosen.Table, chosen.Rows) is not null };
+        }
 
         if (!floor.IsSet)
         {

@@ -57,7 +57,9 @@ internal static class TableMoments
     /// <param name="table">The table as it was opened, so that its features are the report's columns.</param>
     public static DataReport AddTo(DataReport report, RowTable table, ReadOnlySpan<int> rows)
     {
-        var moments = Of(table, rows, FailedCells.In(table, rows));
+        var failed = FailedCells.In(table, rows);
+        var moments = Of(table, rows, failed);
+        report = report with { HasFailedReads = failed is not null };
         if (report.Shape is not null)
         {
             return report with { Moments = moments };

@@ -45,7 +45,7 @@ public sealed class FailedCellsTests : TemporaryFiles
 
         var rows = new DatasetLoader().Load(dataset, Describe(dataset)).Rows;
 
-        Assert.Equal(Math.Clamp((values[^1] - mean) / deviation, -8, 8), rows.Features.Span[^1], tolerance: 1e-4);
+        Assert.Equal((values[^1] - mean) / deviation, rows.Features.Span[^1], tolerance: 1e-4);
         Assert.Equal((values[0] - mean) / deviation, rows.Features.Span[0], tolerance: 1e-4);
     }
 

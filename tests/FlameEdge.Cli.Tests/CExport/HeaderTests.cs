@@ -120,7 +120,7 @@ public sealed class HeaderTests : Tool
                 Deviation = [1],
             },
         ];
-        var description = Press with { Standardize = "pooled", Features = features, SkipsFailedReads = isLimited };
+        var description = Press with { Standardize = "pooled", Features = features, SkipsFailedReads = isLimited, HasFailedReads = true };
         using var bench = new HeaderBench(Untrained(Folder, description));
         float[] rows = [26, -8, 60, -30, 25, -7];
         await bench.ExportAsync();

@@ -1,6 +1,7 @@
 # DET-FedAvg on phone accelerometer windows: every user of the file is a device.
 job: wisdm-har
 parameters: { data: . }
+favorRare: false # The reference names the most probable class.
 topology:
   roles:
     - { name: trainer, isDataConsumer: true }

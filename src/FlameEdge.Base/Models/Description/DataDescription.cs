@@ -139,6 +139,11 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool SkipsFailedReads { get; init; }
 
+    /// <summary>True if the rows of a pooled scale have a failed read.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool HasFailedReads { get; init; }
+
     /// <summary>The <see cref="Models.ClassWeights"/> by which a class is named; null to name the most probable one.</summary>
     [JsonInclude]
     internal IReadOnlyList<float>? ClassWeights { get; init; }
@@ -174,7 +179,7 @@ public sealed record DataDescription
     /// <remarks>An autoencoder must see how far a value is. Given and neutral figures do not tell how far it is.</remarks>
     internal bool LimitsFeatures =>
         this is { SkipsFailedReads: true, PredictsInput: false, Shape: null or [_] }
-        && (Standardize == "local" || (Standardize == "pooled" && !HasNeutralScale));
+        && (Standardize == "local" || (Standardize == "pooled" && HasFailedReads && !HasNeutralScale));
 
     private bool HasNeutralScale =>
         KeepsScale
@@ -247,6 +252,7 @@ public sealed record DataDescription
             Removed = other.Removed,
             Rules = other.Rules,
             SkipsFailedReads = other.SkipsFailedReads,
+            HasFailedReads = HasFailedReads || other.HasFailedReads,
             ClassWeights = other.ClassWeights,
             KeepsScale = KeepsScale || other.KeepsScale,
             SampleRules = other.SampleRules,

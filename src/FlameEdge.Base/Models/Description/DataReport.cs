@@ -121,6 +121,11 @@ public sealed record DataReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int SampleRules { get; init; }
 
+    /// <inheritdoc cref="DataDescription.HasFailedReads"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool HasFailedReads { get; init; }
+
     /// <inheritdoc cref="DataDescription.IsTexture"/>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -52,6 +52,7 @@ internal static class DescriptionMerge
             Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
             Rules = DataRules.Current,
             SkipsFailedReads = true,
+            HasFailedReads = taken.Exists(static report => report.Report.HasFailedReads),
             SampleRules = taken.Min(static report => report.Report.SampleRules),
             IsTexture = first.IsTexture,
             KeepsProportions = taken.Exists(static report => report.Report.KeepsProportions),
