@@ -223,7 +223,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Stops renewing subscriptions, but leaves them at the broker.</summary>
     public void Release(IReadOnlyCollection<string> held) => _subscriptions.Release(held);
 
-    /// <summary>Replaces subscriptions that are not held, across reconnects. Both requests leave together, so no message is missed.</summary>
+    /// <summary>Replaces subscriptions that are not held, across reconnects. Both requests leave together, so nothing is missed.</summary>
     /// <exception cref="ChannelException">The broker closes the connection over a filter.</exception>
     public Task ReplaceAsync(IReadOnlyCollection<string> ended, IReadOnlyCollection<string> wanted, CancellationToken cancellationToken) =>
         UntilDoneAsync(

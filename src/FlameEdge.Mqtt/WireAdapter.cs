@@ -201,7 +201,7 @@ internal sealed class WireAdapter(
         formatter.Cleanup();
     }
 
-    /// <summary>Sends the acknowledgements that are due, in one write. Any thread may call it if there are <see cref="Receipts"/>.</summary>
+    /// <summary>Sends the acknowledgements that are due, in one write. With <see cref="Receipts"/>, any thread may call it.</summary>
     public async ValueTask AcknowledgeAsync(CancellationToken cancellationToken)
     {
         var isDue = Receipts is null ? _acknowledgements.WrittenCount > 0 : Receipts.Oldest is { IsDue: true };

@@ -71,7 +71,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
             StringComparer.Ordinal
         );
 
-    /// <summary>Adds a dataset's marks to the next <see cref="SaveAsync"/> that succeeds. Without any, the stored ones are deleted.</summary>
+    /// <summary>Adds a dataset's marks to the next <see cref="SaveAsync"/> that succeeds. An empty list deletes them.</summary>
     public void Add(string dataset, ulong[] marks)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(MemoryMarshal.AsBytes(marks.AsSpan()).ToArray(), DeviceJson.Default.ByteArray);

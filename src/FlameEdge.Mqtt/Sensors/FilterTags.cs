@@ -13,7 +13,7 @@ internal static class FilterTags
     /// <summary>The identifier of a filter.</summary>
     public static uint Of(string filter) => 1 + (uint)(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(filter)) % Largest);
 
-    /// <summary>Reads the identifiers among the properties of a message; null for none. It stops at a property that it cannot read.</summary>
+    /// <summary>Reads the identifiers among the properties of a message; null for none. It stops at an unreadable property.</summary>
     public static List<uint>? Read(ReadOnlySpan<byte> properties)
     {
         List<uint>? tags = null;

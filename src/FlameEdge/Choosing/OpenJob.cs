@@ -9,7 +9,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Choosing;
 
-/// <summary>A job of <c>FromCsv</c> or <c>FromRows</c>. Its rows are read when it runs, so it gets its <see cref="TableChoice"/> then.</summary>
+/// <summary>A job of <c>FromCsv</c> or <c>FromRows</c>. It gets its <see cref="TableChoice"/> when it runs and reads its rows.</summary>
 /// <param name="Plan">Made the job.</param>
 /// <param name="Made">The job before the program changed it. What the program has replaced stays as it is.</param>
 internal sealed record OpenJob(CsvJob Plan, JobSpec Made)

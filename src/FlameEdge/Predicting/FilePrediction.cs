@@ -112,7 +112,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     public string? FewRows { get; private set; }
 
     /// <summary>Computes the mean and deviation from a file, if the model learned with local standardization.</summary>
-    /// <exception cref="DatasetException">The file is missing, broken or too short, or a file is named although the model needs none.</exception>
+    /// <exception cref="DatasetException">The file is missing, broken or too short, or the model needs no file.</exception>
     public void Standardize(string? like, CsvSpec? given)
     {
         if (predictor.Description.Standardize == "local")

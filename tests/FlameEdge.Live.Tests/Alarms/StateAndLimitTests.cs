@@ -44,7 +44,10 @@ public sealed class StateAndLimitTests
         await agent.SayAsync($"'leak':false");
         await agent.TurnAsync();
 
-        Assert.Equal(["began a: leak is true (already over)", "ended a: the alarm has ended. It was: leak is true (already over)"], await webhook.LinesAsync());
+        Assert.Equal(
+            ["began a: leak is true (already over)", "ended a: the alarm has ended. It was: leak is true (already over)"],
+            await webhook.LinesAsync()
+        );
     }
 
     [Fact]

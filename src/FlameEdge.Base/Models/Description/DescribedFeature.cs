@@ -27,7 +27,7 @@ public sealed record DescribedFeature
     /// <summary>The texts of a category, in the order of the features; null for other kinds.</summary>
     public IReadOnlyList<string>? Values { get; init; }
 
-    /// <summary>True if a text counts as one of <see cref="Values"/> in any letter case. Releases up to 0.5.0 kept the cases apart.</summary>
+    /// <summary>True if a text counts as one of <see cref="Values"/> in any letter case. False up to release 0.5.0.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IgnoresCase { get; init; }

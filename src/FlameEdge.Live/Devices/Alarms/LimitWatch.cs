@@ -54,7 +54,7 @@ internal sealed class LimitWatch
         field < _limits.Length && _limits[field] is { } limit && (sample > limit.Above || sample < limit.Below);
 
     /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
-    /// <param name="isBacklog">True for samples of an earlier time. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
+    /// <param name="isBacklog">True for earlier samples. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
     public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now, bool isBacklog = false)
     {
         if (field >= _limits.Length || _limits[field] is not { } limit)
