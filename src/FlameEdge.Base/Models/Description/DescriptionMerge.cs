@@ -35,6 +35,7 @@ internal static class DescriptionMerge
         }
 
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MaxSeries)];
+        string[] missing = [.. taken.SelectMany(static report => report.Report.Missing ?? []).Distinct().Order(StringComparer.Ordinal)];
         var description = new DataDescription
         {
             Version = taken.Max(static report => report.Report.Version),
@@ -61,14 +62,7 @@ internal static class DescriptionMerge
                 first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count
                     ? count
                     : null,
-            Missing = taken
-                .SelectMany(report => report.Report.Missing ?? [])
-                .Distinct(StringComparer.Ordinal)
-                .Order(StringComparer.Ordinal)
-                .ToArray()
-                is { Length: > 0 } missing
-                ? missing
-                : null,
+            Missing = missing.Length > 0 ? missing : null,
             Csv = taken.Select(static report => report.Report.Csv).FirstOrDefault(static csv => csv is not null),
             Units = ColumnUnits.Merge(taken.Select(static report => report.Report)),
             Scale = first.Scale,
