@@ -79,6 +79,12 @@ internal sealed class FileSurvey
             return false;
         }
 
+        // With a label, the run reports such a line.
+        foreach (var note in label is null ? SummaryRows.NotesOf(table) : [])
+        {
+            notes.WriteLine(note.Whole);
+        }
+
         // If two columns differ only in case, the one that matches the label is used.
         var own = label is null ? null : table.NameLike(label);
         string[] names = [.. table.Columns.Where(name => name.Length > 0 && (name == own || !_columns.Comparer.Equals(name, own)))];

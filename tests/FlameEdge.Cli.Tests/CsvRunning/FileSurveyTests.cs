@@ -11,6 +11,6 @@ public sealed class FileSurveyTests : Tool
 
         var (_, _, error) = await RunAsync("run", file);
 
-        Assert.Equal(isSum, error.Contains("oil.csv:14: column 'oil' holds the sum", StringComparison.Ordinal));
+        Assert.Equal(isSum, error.Contains("oil.csv:14: this line sums up other rows", StringComparison.Ordinal));
     }
 }
