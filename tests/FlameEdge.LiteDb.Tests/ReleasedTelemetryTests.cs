@@ -52,8 +52,18 @@ public sealed class ReleasedTelemetryTests : IDisposable
         Assert.Contains("does not fit the times before and after it", Assert.Single(told), StringComparison.Ordinal);
         Assert.Equal(23, expected.Count); // Two heads, nine rows and twelve.
         Assert.NotEqual(before, expected);
-        Assert.Equal(expected, await DocumentsAsync("before"));
+        var actual = await DocumentsAsync("before");
+        Assert.Equal(expected.Keys, actual.Keys);
+        Assert.Equal(expected.Where(static one => !IsOfPump(one)), actual.Where(static one => !IsOfPump(one)));
+
+        // The pump's reservoir is not balanced. The released version let its small classes shrink.
+        Assert.InRange(SmallestClassOf(actual), SmallestClassOf(expected), 12);
     }
+
+    private static bool IsOfPump(KeyValuePair<string, string> document) => document.Key.StartsWith("pump.", StringComparison.Ordinal);
+
+    private static int SmallestClassOf(SortedDictionary<string, string> documents) =>
+        documents.Where(IsOfPump).CountBy(static row => row.Value.Split(' ')[1]).Min(static ofClass => ofClass.Value);
 
     private async Task<LiteDbStateStore> OpenAsync(string name)
     {
@@ -86,7 +96,7 @@ public sealed class ReleasedTelemetryTests : IDisposable
         return string.Join(
             ' ',
             json.RootElement.EnumerateObject()
-                .Where(static property => property.Name is not ("taken" or "number" or "form" or "aside"))
+                .Where(static property => property.Name is not ("taken" or "number" or "form" or "aside" or "seenOfClass"))
                 .Select(static property => $"{property.Name}: {property.Value.GetRawText()}")
         );
     }

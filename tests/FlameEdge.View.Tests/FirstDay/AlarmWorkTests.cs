@@ -48,7 +48,7 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
             .Select(static line => line.Split(','));
 
         Assert.Equal(
-            ["limit vib_rms above 1", "alarm  above the limit of 1\"", "acknowledged I am on it", $"note '{Note}"],
+            ["limit vib_rms above 1", "alarm  above the limit of 1\"", "acknowledged I am on it", $"note '{Note}", "gap  may be missing\""],
             rows.Select(static cells => $"{cells[4]} {cells[^1]}")
         );
         await using var person = await MqttSession.ConnectAsync(
