@@ -16,6 +16,9 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// <inheritdoc cref="DataDescription.LimitsFeatures"/>
     public bool LimitsFeatures { get; init; }
 
+    /// <summary>True if the figures have left out a failed read.</summary>
+    public bool HasSkippedReads { get; init; }
+
     /// <summary>The failed reads among the rows to standardize; null for none.</summary>
     public FailedCells? Failed { get; init; }
 
@@ -49,7 +52,10 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             );
         }
 
-        return new FeatureStatistics(mean, deviation).Except(pool[0].Table.IsMeasured);
+        return new FeatureStatistics(mean, deviation).Except(pool[0].Table.IsMeasured) with
+        {
+            HasSkippedReads = failed.Any(static one => one is not null),
+        };
     }
 
     /// <summary>Replaces a deviation of 0 with 1, so that values can be divided by it.</summary>

@@ -123,7 +123,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         {
             "pooled" => DescribedFigures.Of(description) is { } sums
                 ? Agreed(dataset, description, sums)
-                : DescribedFigures.Put(description, Pooled(dataset, description)),
+                : WithPool(description, Pooled(dataset, description)),
             "given" => DescribedFigures.Put(description, Given(dataset, description.ScaleCount)),
             _ => description,
         };
@@ -215,6 +215,13 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
 
         return RowsWithCopies.Choose(dataset, table);
     }
+
+    // Workers that describe their data alone must agree on the limit too, so the pool decides it.
+    private static DataDescription WithPool(DataDescription description, FeatureStatistics pooled) =>
+        DescribedFigures.Put(description, pooled) with
+        {
+            HasFailedReads = pooled.HasSkippedReads,
+        };
 
     // Only a run with a description can know that it has begun with the search for failed reads.
     private static DatasetSpec By(DatasetSpec dataset, DataDescription? description) =>
