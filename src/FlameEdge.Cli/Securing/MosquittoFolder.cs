@@ -160,8 +160,8 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             max_queued_bytes 268435456
             max_inflight_messages 64
 
-            # Readings with QoS 0 wait for an absent agent too. Remove this line if a site's bridge connects here.
-            queue_qos0_messages true
+            # Without bridges, let readings with QoS 0 wait for an absent agent too.
+            #queue_qos0_messages true
 
             # Sessions and retained messages survive a restart.
             persistence true

@@ -20,7 +20,11 @@ internal sealed class JobData(JobSetup setup)
     private CommonScale? _scale;
 
     /// <summary>The model that a new run starts from.</summary>
-    public RunOrigin Origin { get; } = new(setup.Plan.Job, setup.Engines, setup.Start);
+    public RunOrigin Origin { get; } =
+        new(setup.Plan.Job, setup.Engines, setup.Start)
+        {
+            SharesCounts = DataOpenness.MayBeOpen(setup.Plan) || DefaultScale.IsOffered(setup.Plan.Job),
+        };
 
     /// <summary>The common description of the data; null if none is needed.</summary>
     public DataDescription? Description { get; private set; }

@@ -55,7 +55,7 @@ internal sealed class PredictorGraph
         _names[_logits] = _writer.Fresh(GivesMap ? PatchNetwork.Map : Logits);
         string[] outputs =
             description.PredictsInput ? [Error, Unusual]
-            : description.Measured is null ? [Probabilities, ClassIndex]
+            : description.Measured is null ? [Probabilities, .. HasClassIndex(description) ? [ClassIndex] : Array.Empty<string>()]
             : [Values];
         Array.ForEach(outputs, output => _writer.Fresh(output));
     }
@@ -103,7 +103,10 @@ internal sealed class PredictorGraph
         else
         {
             AppendProbabilities(loss);
-            AppendClassIndex();
+            if (HasClassIndex(_description))
+            {
+                AppendClassIndex();
+            }
         }
 
         return ToModel();
@@ -207,6 +210,9 @@ internal sealed class PredictorGraph
             _graph.Output.Add(GraphWriter.ValueInfo(output, DataType.Float, [Preparation.Rows, "classes"]));
         }
     }
+
+    // A model of release 0.5.0 or older keeps the bytes of its predictor.
+    private static bool HasClassIndex(DataDescription description) => description.SkipsFailedReads || description.ClassWeights is not null;
 
     private void AppendClassIndex()
     {

@@ -9,7 +9,6 @@ public sealed class MosquittoFilesTests
     [
         "max_queued_messages",
         "max_queued_bytes",
-        "queue_qos0_messages",
         "persistence",
         "autosave_interval",
         "persistent_client_expiration",
