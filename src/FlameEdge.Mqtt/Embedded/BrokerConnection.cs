@@ -30,6 +30,8 @@ internal sealed class BrokerConnection(
 
     private readonly bool _isVersion5 = client.PacketFormatterAdapter.ProtocolVersion == MqttProtocolVersion.V500;
     private readonly CancellationTokenSource _ending = new(Timeout.InfiniteTimeSpan, options.Time);
+    private const int MaxBeforeAnswer = 256;
+
     private readonly ConcurrentQueue<MqttPacket> _answers = new();
     private readonly Channel<bool> _due = Channel.CreateBounded<bool>(1);
     private MqttDisconnectPacket? _goodbye;
@@ -102,6 +104,13 @@ internal sealed class BrokerConnection(
             while ((_answers.TryDequeue(out var answer) ? answer : sessions.Take(session, this, window)) is { } packet)
             {
                 await client.SendPacketAsync(packet, cancellationToken);
+
+                // Clients rely on getting a subscription's retained messages before the next answer.
+                var left = packet is MqttSubAckPacket ? MaxBeforeAnswer : 0;
+                while (left-- > 0 && sessions.Take(session, this, window) is { } message)
+                {
+                    await client.SendPacketAsync(message, cancellationToken);
+                }
             }
         }
     }
