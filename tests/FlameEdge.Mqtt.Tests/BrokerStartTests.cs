@@ -55,7 +55,7 @@ public sealed class BrokerStartTests
         {
             Broker = new Uri($"mqtt://127.0.0.1:{((IPEndPoint)silent.LocalEndpoint).Port}"),
             StartTimeout = TimeSpan.FromSeconds(1),
-            ConnectTimeout = TimeSpan.FromMilliseconds(300),
+            ConnectTimeout = TimeSpan.FromMilliseconds(150),
         };
 
         var failure = await FailureAsync(options);

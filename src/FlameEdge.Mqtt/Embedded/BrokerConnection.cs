@@ -22,6 +22,8 @@ internal sealed class BrokerConnection(
     // A client has at most 65,535 requests open. One that is owed more answers does not read them.
     private const int MaxAnswers = 2 * ushort.MaxValue;
 
+    private const int MaxBeforeAnswer = 256;
+
     // MQTT 3.1.1 cannot state an expiry. The files for mosquitto set the same time.
     private static readonly TimeSpan s_unstatedExpiry = TimeSpan.FromDays(1);
 
@@ -30,8 +32,6 @@ internal sealed class BrokerConnection(
 
     private readonly bool _isVersion5 = client.PacketFormatterAdapter.ProtocolVersion == MqttProtocolVersion.V500;
     private readonly CancellationTokenSource _ending = new(Timeout.InfiniteTimeSpan, options.Time);
-    private const int MaxBeforeAnswer = 256;
-
     private readonly ConcurrentQueue<MqttPacket> _answers = new();
     private readonly Channel<bool> _due = Channel.CreateBounded<bool>(1);
     private MqttDisconnectPacket? _goodbye;

@@ -28,7 +28,7 @@ internal sealed class SparkplugGateway : IAsyncDisposable
     {
         _plant = plant;
         _session = session;
-        _collector = new(session.Feed, state, plant.Clock, Log.Enqueue);
+        _collector = new(new SessionFeed(session), state, plant.Clock, Log.Enqueue);
         var settings = MonitorReading.Read("""[{"dataset":"vats","silentAfter":"20s"}]"""u8).For(["vats"]).Monitors[0];
         var host = new MonitorHost
         {
@@ -97,4 +97,13 @@ internal sealed class SparkplugGateway : IAsyncDisposable
 
     private JsonNode? Retained(string node, LiveKind kind) =>
         _board.Retained.TryGetValue((node, kind), out var json) ? JsonNode.Parse(json) : null;
+
+    private sealed class SessionFeed(MqttSession session) : IDatasetFeed, ICommandSender
+    {
+        public IAsyncEnumerable<TopicMessage> WatchAsync(FeedReader reader, CancellationToken cancellationToken) =>
+            session.Feed.WatchAsync(reader.Filters, cancellationToken);
+
+        public Task SendAsync(string topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) =>
+            session.Short.SendAsync(topic, payload, cancellationToken);
+    }
 }
