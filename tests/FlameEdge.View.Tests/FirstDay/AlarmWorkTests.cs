@@ -132,7 +132,7 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
         await tab.PressAsync("Remove…");
         await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove cnc-1"));
         await tab.PressAsync("Journal");
-        await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Class,Taken back,Class,Answered,Note,Acknowledged,Alarm,Limit'");
+        await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Class,Taken back,Class,Answered,Gap,Note,Acknowledged,Alarm,Limit'");
     }
 
     private static async Task SendAsync(Tab tab, string button, params (string Label, string Text)[] fields)
