@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>Joins a date and a time of day that stand in several cells into one text.</summary>
+/// <summary>Joins a date and a time of day from several cells into one text.</summary>
 internal static partial class JoinedTime
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant | RegexOptions.IgnoreCase;
