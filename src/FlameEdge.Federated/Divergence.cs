@@ -29,12 +29,15 @@ internal static class Divergence
     private const double TimesGuessing = 10;
     private const double MostlyRight = 0.9;
 
+    // A model only guesses if its mean recall has come less of the way from that of guessing to 1.
+    private const double LeastSkill = 0.1;
+
     /// <summary>Why the last model of a run is no result; null if it is one. An own loop need not give a loss.</summary>
     public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows)
     {
         var isLost = HasNoFiniteLoss(last)
             ? context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0
-            : ShowsLearning(context.Job, last) && IsWorseThanGuessing(last, rows);
+            : ShowsLearning(context.Job, last) && IsUseless(last, rows);
         return isLost ? Of(context, last, rows) : null;
     }
 
@@ -59,12 +62,17 @@ internal static class Divergence
             return $"the model of round {round.Round} has no finite loss; {Remedy(rows, description, learningRate)}";
         }
 
-        var hasDiverged = (round.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(round)) || IsWorseThanGuessing(round, rows);
+        var hasDiverged =
+            (round.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(round)) || IsUseless(round, rows) || IsDoubtful(round, rows);
         return hasDiverged ? Remedy(rows, description, learningRate) : null;
     }
 
     /// <summary>True if a round's model was scored, and its loss is infinite or not a number. Such a model is no result.</summary>
     public static bool HasNoFiniteLoss(RoundResult round) => round is { EvaluationRows: > 0, Loss: null };
+
+    /// <summary>True if a round's model is surely no result: its loss is far above that of guessing, and it answers no better.</summary>
+    public static bool IsUseless(RoundResult round, Dataset? rows) =>
+        round.Numbers is { } numbers ? numbers.All(IsFarOff) : HasHighLoss(round, rows) && OnlyGuesses(round, ClassesOf(round, rows));
 
     // The noise of privacy is no step of learning, and the shared model of fedper is only a part of each model.
     // An autoencoder need not come near the mean of rows that differ only by noise.
@@ -112,14 +120,24 @@ internal static class Divergence
             );
     }
 
+    private static bool IsDoubtful(RoundResult round, Dataset? rows) =>
+        round.Numbers?.Any(IsFarOff) ?? (HasHighLoss(round, rows) && !(round.Accuracy > MostlyRight));
+
     // For a measured value, guessing means predicting the mean.
-    private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) =>
-        round.Numbers is { } numbers
-            ? numbers.Count == 0 || numbers.Any(static number => number.Class is null && number.Mae > TimesGuessing * number.Mean?.Mae)
-            : (rows?.ClassCount ?? round.Matrix?.Classes.Count) is > 1 and var classes
-                && round.Loss is { } loss
-                && !(loss <= TimesGuessing * Math.Log(classes))
-                && !(round.Accuracy > MostlyRight);
+    private static bool IsFarOff(NumberScore number) => number.Class is null && number.Mae > TimesGuessing * number.Mean?.Mae;
+
+    private static int ClassesOf(RoundResult round, Dataset? rows) => rows?.ClassCount ?? round.Matrix?.Classes.Count ?? 0;
+
+    private static bool HasHighLoss(RoundResult round, Dataset? rows) =>
+        ClassesOf(round, rows) is > 1 and var classes && round.Loss is { } loss && !(loss <= TimesGuessing * Math.Log(classes));
+
+    // Unlike the accuracy, the mean recall of guessing is the same however rare a class is.
+    private static bool OnlyGuesses(RoundResult round, int classes)
+    {
+        double[] recalls = [.. (round.Matrix?.Classes ?? []).Select(static one => one.Recall).OfType<double>()];
+        var (recall, chance) = recalls.Length > 1 ? (recalls.Average(), 1.0 / recalls.Length) : (round.Accuracy ?? 0, 1.0 / classes);
+        return recall < chance + (LeastSkill * (1 - chance));
+    }
 
     private static (int Feature, float Value) Largest(Dataset rows)
     {
