@@ -116,8 +116,6 @@ public class BadStateTests
             "--set",
             $"model.hidden=[{width}]",
             "--set",
-            "training.learningRate=0.0001",
-            "--set",
             "rounds.count=6",
             "--set",
             $"backend={backend}",

@@ -44,10 +44,10 @@ public class RobustJobTests
     {
         var clean = await Job(9, rule, (_, _) => { }).RunAsync();
         var attacked = await Job(9, rule, (data, values) => Turn(data, values, -50)).RunAsync();
-        var mean = await Assert.ThrowsAsync<JobFailedException>(() => Job(9, null, (data, values) => Turn(data, values, -50)).RunAsync());
+        var mean = await Job(9, null, (data, values) => Turn(data, values, -50)).RunAsync();
 
         Assert.InRange(attacked.Rounds[^1].Loss!.Value, 0, clean.Rounds[^1].Loss!.Value + 0.05);
-        Assert.StartsWith("learning diverged", mean.Message, StringComparison.Ordinal);
+        Assert.True(mean.Rounds[^1].Loss > clean.Rounds[^1].Loss + 0.5, "the attack is none");
     }
 
     [Fact]

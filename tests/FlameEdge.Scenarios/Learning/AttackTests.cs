@@ -131,9 +131,11 @@ public class AttackTests(ITestOutputHelper output)
             TestContext.Current.CancellationToken
         );
 
-        // A run that the attack has ruined fails.
+        // A run may fail only if the attack leaves its model guessing among the ten digits.
         var hasDiverged = code == ExitCode.JobFailed && errors.ToString().Contains("learning diverged", StringComparison.Ordinal);
         Assert.True(code == ExitCode.Ok || hasDiverged, $"{rule} under {attack} ended with {code}:\n{errors}");
-        return JobResult.Read(folder["out", "result.json"]);
+        var result = JobResult.Read(folder["out", "result.json"]);
+        Assert.True(!hasDiverged || (attackers > 0 && Final(result) < 0.2), $"{rule} under {attack} failed at {Final(result):0.000}");
+        return result;
     }
 }
