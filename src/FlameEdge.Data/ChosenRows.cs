@@ -87,10 +87,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
 
         if (Failed > 0)
         {
-            report = WithLine(
-                report,
-                $"{dataset.Id}: {SmallClasses.Counted(Failed)} left out, with a failed read or a total as the label."
-            );
+            report = WithLine(report, $"{dataset.Id}: {SmallClasses.Counted(Failed)} left out, with a failed read as the label.");
         }
 
         return YesNoFeatures.Fit(report, dataset, Table);

@@ -11,6 +11,9 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
     private const int SampleRows = 1000;
     private const int SampleValues = 1 << 20;
 
+    // A failed read seldom hits a class with fewer rows.
+    private const int RowsOfUsualClass = 10;
+
     /// <summary>The failed reads in the features of these rows; null if there are none. Pictures have none.</summary>
     public static FailedCells? In(RowTable table, ReadOnlySpan<int> rows)
     {
@@ -20,15 +23,20 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
         }
 
         var searches = SearchesOf(table, rows);
+        var rowsOfClass = rows.ToArray().CountBy(row => table.Labels[row]).ToDictionary();
         var block = new double[table.RowsAtOnce * table.FeatureCount];
         for (var start = 0; start < rows.Length; start += table.RowsAtOnce)
         {
             ReadingBudget.Current.ThrowIfStopped();
             var some = rows.Slice(start, Math.Min(table.RowsAtOnce, rows.Length - start));
             table.Read(some, block);
-            for (var at = 0; at < some.Length * table.FeatureCount; at++)
+            for (var row = 0; row < some.Length; row++)
             {
-                searches[at / table.ValuesPerScale % searches.Length].Add(block[at]);
+                var isOfSmallClass = rowsOfClass[table.Labels[some[row]]] < RowsOfUsualClass;
+                for (var at = 0; at < table.FeatureCount; at++)
+                {
+                    searches[at / table.ValuesPerScale].Add(block[(row * table.FeatureCount) + at], isOfSmallClass);
+                }
             }
         }
 
@@ -68,7 +76,7 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
     {
         int[] rows = [.. Enumerable.Range(0, labels.Length)];
         var search = new FailedReadSearch(Sample(rows, SampleRows).Select(row => labels[row]));
-        Array.ForEach(labels, search.Add);
+        Array.ForEach(labels, label => search.Add(label));
         var range = search.SoundRange(isLabel: true);
         return Array.FindAll(rows, row => IsOutside(labels[row], range));
     }

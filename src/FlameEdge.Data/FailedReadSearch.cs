@@ -2,7 +2,8 @@ namespace FlameEdge.Data;
 
 /// <summary>Finds the failed reads among the values of one column. Not thread-safe.</summary>
 /// <remarks>
-/// A failed read lies beyond a wide gap. So does the extreme of a rare fault, but that comes in several rows, and is no logger's code.
+/// A failed read lies beyond a wide gap. So does the extreme of a rare fault, but that is no logger's code.
+/// It comes in several rows, or in a class that has hardly any others.
 /// </remarks>
 internal sealed class FailedReadSearch
 {
@@ -19,6 +20,9 @@ internal sealed class FailedReadSearch
     private const double Gap = 10;
     private const double GapOfFew = 1000;
 
+    // The extreme of a small class may lie this many gaps away. A farther one would flatten the column for the other classes.
+    private const double GapsOfFault = 3;
+
     // No measurement is this many times the size of the others. More evidence is needed if a row or a whole column would be lost.
     private const double FeatureSizes = 1e3;
     private const double SureSizes = 1e6;
@@ -27,11 +31,11 @@ internal sealed class FailedReadSearch
     private const double Alike = 1e-4;
 
     private readonly List<double> _far = [];
+    private readonly HashSet<double> _ofSmallClasses = [];
     private readonly (double Low, double High) _near = (double.NegativeInfinity, double.PositiveInfinity);
     private readonly double _gap;
     private double _least = double.PositiveInfinity;
     private double _most = double.NegativeInfinity;
-    private double _sum;
     private long _count;
 
     /// <param name="sample">Values from all parts of the column. Each of them must be added too.</param>
@@ -49,18 +53,22 @@ internal sealed class FailedReadSearch
     }
 
     /// <summary>Adds a value of the column. One that is not finite does not count.</summary>
-    public void Add(double value)
+    public void Add(double value, bool isOfSmallClass = false)
     {
         if (!double.IsFinite(value))
         {
             return;
         }
 
-        _sum += value;
         _count++;
         if (value < _near.Low || value > _near.High)
         {
             _far.Add(value);
+            if (isOfSmallClass)
+            {
+                _ofSmallClasses.Add(value);
+            }
+
             return;
         }
 
@@ -117,7 +125,7 @@ internal sealed class FailedReadSearch
             return isRare || (end > start && group[group.Length * 3 / 4] - group[group.Length / 4] <= Alike * gap);
         }
 
-        var isTotal = Math.Abs(_sum - value - value) <= Alike * Math.Abs(value);
-        return isRare && end > start && (!isLabel || isTotal);
+        var isOfFault = _ofSmallClasses.Contains(value) && gap <= GapsOfFault * _gap * (end - start);
+        return isRare && end > start && !isLabel && !isOfFault;
     }
 }

@@ -49,6 +49,41 @@ public sealed class FailedCellsTests : TemporaryFiles
         Assert.Equal((values[0] - mean) / deviation, rows.Features.Span[0], tolerance: 1e-4);
     }
 
+    [Theory]
+    [InlineData("200 210 260", "2", false)]
+    [InlineData("200", "2", false)]
+    [InlineData("200 210 260", "1", true)]
+    [InlineData("5000", "2", true)]
+    [InlineData("-99", "2", true)]
+    public void The_extremes_of_a_small_class_are_real_unless_they_flatten_the_column(string cells, string label, bool isFailed)
+    {
+        var dataset = Dataset(cells, 1, label: label);
+
+        var description = Describe(dataset);
+        var rows = new DatasetLoader().Load(dataset, description).Rows.Features.ToArray();
+
+        Assert.Equal(isFailed, description.HasFailedReads);
+        Assert.All(rows[1000..], value => Assert.InRange(Math.Abs(value), isFailed ? 8 : 12, isFailed ? 8 : 30));
+    }
+
+    // Each of these sites has at most three windows of a bearing fault.
+    [Theory]
+    [InlineData(1, 0, 400)]
+    [InlineData(1, 9, 200)]
+    [InlineData(2, 0, 200)]
+    public void Generated_vibration_has_none(int seed, int site, int windows)
+    {
+        var generator = new Dictionary<string, double>
+        {
+            ["seed"] = seed,
+            ["site"] = site,
+            ["windows"] = windows,
+        };
+        var source = new SourceSpec { Format = "vibration", Generator = generator };
+
+        Assert.False(Describe(Pooled(source)).HasFailedReads);
+    }
+
     [Fact]
     public void Given_figures_set_no_limit()
     {
@@ -140,31 +175,57 @@ public sealed class FailedCellsTests : TemporaryFiles
         Assert.Equal(1001, labels.Count);
     }
 
+    [Theory]
+    [InlineData("total,54500,1")]
+    [InlineData(",54500,1")]
+    public void A_resumed_run_treats_a_line_of_totals_as_it_did_at_its_start(string line)
+    {
+        var rows = Enumerable.Range(0, 1000).Select(static row => $"{row},{50 + (row % 10)},{row % 2}\n");
+        var path = Write("totals.csv", $"part,heat,state\n{string.Concat(rows)}{line}\n");
+        var dataset = Pooled(
+            new()
+            {
+                Format = "csv",
+                Paths = [path],
+                Label = "state",
+                Ignore = ["part"],
+            }
+        );
+        var stored = DescriptionText.ReadDescription(DescriptionText.Write(Describe(dataset)));
+        var loader = new DatasetLoader();
+
+        Assert.Equal(1000, loader.Load(dataset, stored).Rows.Count);
+        Assert.Equal(1001, loader.Load(dataset, stored with { SkipsFailedReads = false }).Rows.Count);
+    }
+
     private static DataDescription Describe(DatasetSpec dataset) => DataDescription.Of([new DatasetLoader().Survey(dataset)]);
 
-    private static DatasetSpec OfNumbers(DatasetSpec dataset) =>
-        (dataset with { Source = dataset.Source! with { Label = "heat", Features = [new() { Column = "state" }] } }).For(
-            PredictionKind.Number
-        );
-
-    private DatasetSpec Dataset(string cells, int times, Func<int, int>? usual = null)
-    {
-        var lines = Enumerable
-            .Range(0, 1000)
-            .Select(row => $"{usual?.Invoke(row) ?? 50 + (row % 10)},{row % 2}\n")
-            .Concat(Enumerable.Repeat(cells.Split(' '), times).SelectMany(static some => some).Select(static cell => $"{cell},1\n"));
-        var source = new SourceSpec
-        {
-            Format = "csv",
-            Paths = [Write("log.csv", $"heat,state\n{string.Concat(lines)}")],
-            Label = "state",
-        };
-        return new()
+    private static DatasetSpec Pooled(SourceSpec source) =>
+        new()
         {
             Id = new("log"),
             Source = source,
             Standardize = new() { Kind = "pooled", Pool = [source] },
             ReportsSums = true,
         };
+
+    private static DatasetSpec OfNumbers(DatasetSpec dataset) =>
+        (dataset with { Source = dataset.Source! with { Label = "heat", Features = [new() { Column = "state" }] } }).For(
+            PredictionKind.Number
+        );
+
+    private DatasetSpec Dataset(string cells, int times, Func<int, int>? usual = null, string label = "1")
+    {
+        var lines = Enumerable
+            .Range(0, 1000)
+            .Select(row => $"{usual?.Invoke(row) ?? 50 + (row % 10)},{row % 2}\n")
+            .Concat(Enumerable.Repeat(cells.Split(' '), times).SelectMany(static some => some).Select(cell => $"{cell},{label}\n"));
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [Write("log.csv", $"heat,state\n{string.Concat(lines)}")],
+            Label = "state",
+        };
+        return Pooled(source);
     }
 }

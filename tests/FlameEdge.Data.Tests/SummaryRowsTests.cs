@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Data.Csv;
 using FlameEdge.Files;
 using FlameEdge.Models.Loading.Csv;
@@ -21,6 +22,21 @@ public class SummaryRowsTests : TimedFiles
         Assert.Equal(kept, Loader.Load(Dataset(source)).Count);
         Assert.Equal(kept, file.Measured!.Values.ToArray().Count(double.IsFinite));
         Assert.Equal(kept == 12, Warnings(source).Contains(":14: this line sums up other rows", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("1 2 3", 0, 0)]
+    [InlineData("1 2 3", 60, 60)]
+    [InlineData("5 -2 3", 60, 60)]
+    [InlineData("1 2 3", 30, -1)]
+    [InlineData("5 -6 2", 60, -1)] // Such values may add up to 20 by chance.
+    public void A_sum_is_found_above_or_below_its_rows(string values, int place, int found)
+    {
+        var cells = Enumerable.Repeat(values.Split(' '), 20).SelectMany(static some => some).ToList();
+        cells.Insert(place, $"{cells.Sum(static cell => int.Parse(cell, CultureInfo.InvariantCulture))}");
+        var path = Write("log.csv", $"a,b\n{string.Concat(cells.Select(static cell => $"7,{cell}\n"))}");
+
+        Assert.Equal(found, CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new()).SumRow);
     }
 
     [Theory]

@@ -302,6 +302,9 @@ public sealed record SourceSpec
     /// <summary>True to read the source's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }
 
+    /// <summary>True to take lines of totals and averages for rows, as runs do that 0.5.0 or an older release has begun.</summary>
+    internal bool KeepsSummaries { get; init; }
+
     /// <summary>All measured values that are learned.</summary>
     internal IReadOnlyList<LabelSpec> Numbers => Labels.Count > 0 || Label is null ? Labels : [new() { Column = Label }];
 

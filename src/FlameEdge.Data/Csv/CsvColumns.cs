@@ -15,11 +15,15 @@ internal sealed record CsvColumns(
     /// <summary>True to read the cells by <see cref="Models.Description.DataRules.Former"/>.</summary>
     public bool HasFormerRules { get; init; }
 
+    /// <inheritdoc cref="Topology.SourceSpec.KeepsSummaries"/>
+    public bool KeepsSummaries { get; init; }
+
     /// <summary>Columns that neither <see cref="FindNumbers"/> nor <c>*</c> includes.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
     /// <summary>A cache key that differs whenever the parsed table would.</summary>
-    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}|{Joined(Ignored)}";
+    public string Key =>
+        $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}|{KeepsSummaries}|{Joined(Ignored)}";
 
     /// <summary>Joins names independently of their order. Each has a length prefix, so one name cannot look like two.</summary>
     public static string Joined(IReadOnlyList<string> names) =>

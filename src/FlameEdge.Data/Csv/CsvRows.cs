@@ -440,6 +440,7 @@ internal sealed class CsvRows : RowTable
         return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0)
         {
             HasFormerRules = source.HasFormerRules,
+            KeepsSummaries = source.KeepsSummaries,
             Ignored = source.Ignore,
         };
     }

@@ -38,6 +38,8 @@ internal sealed class CsvTable
     // Reads the cells of the given ascending rows from the file again. Null after the rows have been reordered.
     private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
+    private readonly bool _keepsSummaries;
+
     // Threads may compute this twice, and get the same result.
     private int _sumRow = int.MinValue;
 
@@ -45,6 +47,7 @@ internal sealed class CsvTable
     {
         Path = path;
         HasFormerRules = columns.HasFormerRules;
+        _keepsSummaries = columns.KeepsSummaries || HasFormerRules;
         IsAligned = form.Separator == CsvRecords.Blanks;
         _notes = [.. form.Notes];
         _missing = new MissingMarks(spec.Missing);
@@ -64,6 +67,7 @@ internal sealed class CsvTable
         Path = table.Path;
         Columns = table.Columns;
         HasFormerRules = table.HasFormerRules;
+        _keepsSummaries = table._keepsSummaries;
         IsAligned = table.IsAligned;
         _notes = table._notes;
         _missing = table._missing;
@@ -128,6 +132,7 @@ internal sealed class CsvTable
     public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
     {
         var form = FormOf(folder, path, spec, columns.Numbers.Concat(columns.Texts));
+        form = columns.KeepsSummaries ? form with { FirstColumn = null } : form;
         for (var reading = 1; ; reading++)
         {
             var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form, step));
@@ -223,7 +228,7 @@ internal sealed class CsvTable
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
     /// <inheritdoc cref="SummaryRows.SumRowOf"/>
-    public int SumRow => _sumRow == int.MinValue ? _sumRow = HasFormerRules ? -1 : SummaryRows.SumRowOf(this) : _sumRow;
+    public int SumRow => _sumRow == int.MinValue ? _sumRow = _keepsSummaries ? -1 : SummaryRows.SumRowOf(this) : _sumRow;
 
     /// <summary>The odd cells that many of these columns have.</summary>
     public SharedCells Shared => field ??= new(this);

@@ -9,8 +9,11 @@ internal static class SummaryRows
     // A short file has its own summary among its first rows.
     private const int MostLines = 6;
 
-    // Fewer values, or values of both signs, may add up to the last one by chance.
+    // Fewer values may add up to another one by chance.
     private const int FewestValues = 10;
+
+    // A sum above its rows, or of values with both signs, must be far larger than each of them.
+    private const double SmallShare = 0.1;
     private const double Rounding = 1e-4;
 
     private static readonly string[] s_sums = ["total", "totals", "grand total", "subtotal", "sum", "summe", "gesamt", "somme", "totale"];
@@ -36,8 +39,9 @@ internal static class SummaryRows
         return repeats && cells.TrueForAll(static cell => CsvLayout.IsNumber(cell)) ? FirstColumn.Levels : FirstColumn.Values;
     }
 
-    /// <summary>The last row if it holds the sum of a column, although no word marks it; otherwise -1.</summary>
-    public static int SumRowOf(CsvTable table) => table.NumericColumns.Any(EndsWithSum) ? table.Count - 1 : -1;
+    /// <summary>The last or first row if it holds the sum of a column, although no word marks it; otherwise -1.</summary>
+    public static int SumRowOf(CsvTable table) =>
+        new[] { table.Count - 1, 0 }.FirstOrDefault(row => table.NumericColumns.Any(column => IsSum(column.Values, row)), -1);
 
     /// <summary>A line that reports the row of <see cref="SumRowOf"/>; none if there is no such row.</summary>
     public static IEnumerable<DataText> NotesOf(CsvTable table)
@@ -63,14 +67,14 @@ internal static class SummaryRows
             && (first == FirstColumn.Values || (s_sums.Contains(word) && (first == FirstColumn.Levels || cells.Contains(string.Empty))));
     }
 
-    private static bool EndsWithSum(NumberColumn column)
+    private static bool IsSum(NumberValues values, int row)
     {
-        var last = column.Values[column.Values.Count - 1];
         var shares = Enumerable
-            .Range(0, column.Values.Count - 1)
-            .Select(row => column.Values[row])
-            .Where(static value => double.IsFinite(value) && value != 0)
-            .Select(value => value / last);
-        return shares.All(static share => share is > 0 and < 1) && shares.Count() >= FewestValues && Math.Abs(shares.Sum() - 1) <= Rounding;
+            .Range(0, values.Count)
+            .Where(other => other != row && double.IsFinite(values[other]) && values[other] != 0)
+            .Select(other => values[other] / values[row]);
+        var areParts =
+            shares.All(static share => Math.Abs(share) < SmallShare) || (row > 0 && shares.All(static share => share is > 0 and < 1));
+        return areParts && shares.Count() >= FewestValues && Math.Abs(shares.Sum() - 1) <= Rounding;
     }
 }

@@ -207,7 +207,8 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             (SampleFormats.Arrays, null) => source with { ModelSample = dataset.TakesPlanes ? ChannelsFirst.AnySize : null },
             _ => SampleSources.ReadBy(source, description),
         };
-        var table = _sources.Open(sized with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part));
+        var ruled = sized with { HasFormerRules = dataset.HasFormerRules, KeepsSummaries = dataset.KeepsFailedReads };
+        var table = _sources.Open(ruled, SignalCuts.Of(dataset.Part));
         if (dataset.Predicts == PredictionKind.Classes)
         {
             ClassColumns.Require(table, source);
@@ -351,6 +352,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
                                     SampleSources.ReadBy(ReadFor(dataset, source), description) with
                                     {
                                         HasFormerRules = isFormer,
+                                        KeepsSummaries = !description.SkipsFailedReads,
                                     },
                                     cuts
                                 )
