@@ -55,7 +55,7 @@ internal sealed class NamedRow
             if (AbsentIn(values[..inputs]) >= 0)
             {
                 throw new ArgumentException(
-                    $"The row {LackOf(row, values[..inputs].ToArray())}. Give null where the value is not known",
+                    $"The row {LackOf(row, values[..inputs].ToArray())}. Add what is missing, with null for an unknown value",
                     nameof(row)
                 );
             }
