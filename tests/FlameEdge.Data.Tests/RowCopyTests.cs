@@ -78,6 +78,24 @@ public sealed class RowCopyTests : TemporaryFiles
     }
 
     [Fact]
+    public void Copies_wait_while_they_lack_a_column_of_texts_but_not_for_a_new_text()
+    {
+        Run(s_january);
+        Assert.Equal("ok 400", RunWithMakers(Rows(1000, 400, "ok"), "north"));
+        Assert.Equal("broken 50, ok 400", Run(Rows(2000, 400, "ok")));
+
+        RunWithMakers([.. Rows(3000, 300, "ok"), .. Rows(3300, 40, "worn")], "north");
+        Assert.Equal("ok 400, worn 40", RunWithMakers(Rows(4000, 400, "ok"), "east"));
+
+        string RunWithMakers(string[] rows, string maker) =>
+            Run(
+                [.. rows.Select((row, at) => $"{(at % 2 == 0 ? maker : "south")},{row}")],
+                static source => source with { Features = [source.Features[0] with { Kind = "category" }, .. source.Features.Skip(1)] },
+                "maker,heat,amps,state"
+            );
+    }
+
+    [Fact]
     public void Numbered_classes_and_bands_stay_too()
     {
         Run([.. Rows(0, 100, "0"), .. Rows(100, 50, "2")]);

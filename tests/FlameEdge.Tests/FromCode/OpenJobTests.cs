@@ -120,6 +120,23 @@ public sealed class OpenJobTests : IDisposable
         Assert.Equal(isSet, LastRound() == 20);
     }
 
+    [Theory]
+    [InlineData(4, true)]
+    [InlineData(5, false)]
+    public async Task A_few_stray_labels_on_one_site_do_not_change_the_recipe(int strays, bool isUsual)
+    {
+        var sites = Enumerable
+            .Range(0, 2)
+            .ToDictionary(
+                static at => $"site-{at}",
+                at => Parts(2).Select((part, row) => at == 0 && row < strays ? part with { State = "okk" } : part)
+            );
+
+        using var result = await RunAsync(FlameEdgeJob.FromRows(sites, "State", new() { Model = new() { Kind = "mlp" } }));
+
+        Assert.Equal(isUsual, LastRound() == 20);
+    }
+
     private static IAsyncEnumerable<Part> Parts(int materials) =>
         AsyncEnumerable
             .Range(0, 200)
