@@ -1,3 +1,4 @@
+using System.Net;
 using FlameEdge.Mqtt.Metering;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -27,7 +28,7 @@ internal sealed partial class Connector(
     // The timeout grows in so many steps, and then starts again, so that a dead attempt always ends soon.
     private const int TimeoutSteps = 3;
 
-    private readonly HostAddresses _addresses = new();
+    private readonly HostAddresses _addresses = new(Dns.GetHostAddressesAsync);
     private int _count;
     private int _misses;
 

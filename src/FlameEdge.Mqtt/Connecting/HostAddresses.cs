@@ -5,7 +5,8 @@ namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Tries a host's addresses one by one after an attempt without an answer. Not thread-safe.</summary>
 /// <remarks>The system tries them in one order. An IPv6 address that swallows packets would use up the time of every attempt.</remarks>
-internal sealed class HostAddresses
+/// <param name="resolve">Finds the addresses of a host's name, in the system's order.</param>
+internal sealed class HostAddresses(Func<string, CancellationToken, Task<IPAddress[]>> resolve)
 {
     private int _unanswered;
 
@@ -15,7 +16,7 @@ internal sealed class HostAddresses
         if (_unanswered > 0 && client.ChannelOptions is MqttClientTcpOptions { RemoteEndpoint: DnsEndPoint host } tcp)
         {
             // The system's order ends with the IPv4 addresses.
-            if (await Dns.GetHostAddressesAsync(host.Host, cancellationToken) is { Length: > 1 } all)
+            if (await resolve(host.Host, cancellationToken) is { Length: > 1 } all)
             {
                 tcp.RemoteEndpoint = new IPEndPoint(all[^(1 + ((_unanswered - 1) % all.Length))], host.Port);
             }
