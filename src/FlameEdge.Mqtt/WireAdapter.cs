@@ -47,8 +47,6 @@ internal sealed class WireAdapter(
     private const int PublishType = 3;
     private const int DuplicateFlag = 8;
 
-    private static readonly TimeSpan s_crowdedPause = TimeSpan.FromMilliseconds(10);
-
     private readonly AsyncLock _writing = new();
     private readonly byte[] _small = new byte[SmallBytes];
     private readonly ArrayBufferWriter<byte> _acknowledgements = new(256);
@@ -113,11 +111,7 @@ internal sealed class WireAdapter(
             if (!FixedHeader.TryRead(_small.AsSpan(_start, _end - _start), out var header))
             {
                 await AcknowledgeAsync(cancellationToken);
-                while (Receipts is { IsBacklog: true } receipts && receipts.IsCrowded())
-                {
-                    await Task.Delay(s_crowdedPause, TimeProvider.System, cancellationToken);
-                }
-
+                await (Receipts?.WaitForRoomAsync(cancellationToken) ?? Task.CompletedTask);
                 if (!await FillAsync(cancellationToken))
                 {
                     return null;

@@ -24,15 +24,21 @@ internal static class BacklogEnd
         MqttConnection connection,
         PacketReceipts receipts,
         TimeSpan? away,
+        TimeProvider time,
         CancellationToken cancellationToken
     )
     {
         var limit = TimeSpan.FromTicks(Math.Clamp(2 * (away ?? s_longest).Ticks, s_shortest.Ticks, s_longest.Ticks));
-        await Deadline.TryAsync(limit, TimeProvider.System, token => FollowAsync(connection, receipts, token), cancellationToken);
+        await Deadline.TryAsync(limit, time, token => FollowAsync(connection, receipts, time, token), cancellationToken);
         receipts.EndBacklog();
     }
 
-    private static async Task FollowAsync(MqttConnection connection, PacketReceipts receipts, CancellationToken cancellationToken)
+    private static async Task FollowAsync(
+        MqttConnection connection,
+        PacketReceipts receipts,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         await PingAsync(connection, receipts, cancellationToken);
 
@@ -47,12 +53,12 @@ internal static class BacklogEnd
             // While an acknowledgement is held back, the broker cannot send more.
             for (var oldest = receipts.Oldest; oldest is { IsDue: false }; )
             {
-                await Task.Delay(s_poll, TimeProvider.System, cancellationToken);
+                await Task.Delay(s_poll, time, cancellationToken);
             }
 
             var before = receipts.Received;
             var oldestBefore = receipts.Oldest;
-            await Task.Delay(s_round, TimeProvider.System, cancellationToken);
+            await Task.Delay(s_round, time, cancellationToken);
             await PingAsync(connection, receipts, cancellationToken);
             var count = receipts.Received - before;
             var isHeld = oldestBefore is not null && receipts.Oldest == oldestBefore;

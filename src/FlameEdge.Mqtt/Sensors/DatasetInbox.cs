@@ -11,6 +11,7 @@ internal sealed class DatasetInbox(FeedReader reader, FeedQueue queue)
     // A reader that never catches up sends the acknowledgements of so many messages together.
     private const int AcknowledgedTogether = 256;
 
+    private readonly Signal _read = new();
     private volatile bool _isReading;
 
     public FeedReader Reader => reader;
@@ -20,8 +21,14 @@ internal sealed class DatasetInbox(FeedReader reader, FeedQueue queue)
     /// <summary>The dataset's filters on each of its connections.</summary>
     public List<(SensorConnection Connection, string[] Filters)> Parts { get; } = [];
 
-    /// <summary>True if a reader is still at work on the messages that have come.</summary>
-    public bool IsBusy => _isReading && Queue.Reader.Count > 0;
+    /// <summary>Waits while a reader is still at work on the messages that have come.</summary>
+    public async Task WaitUntilReadAsync(CancellationToken cancellationToken)
+    {
+        for (var next = _read.Next; _isReading && Queue.Reader.Count > 0; next = _read.Next)
+        {
+            await next.WaitAsync(cancellationToken);
+        }
+    }
 
     /// <summary>The routes from a connection to this inbox.</summary>
     public IEnumerable<FeedRoute> RoutesOf(SensorConnection connection) =>
@@ -73,5 +80,9 @@ internal sealed class DatasetInbox(FeedReader reader, FeedQueue queue)
         Acknowledge();
     }
 
-    private void Acknowledge() => Parts.ForEach(static part => part.Connection.Acknowledge());
+    private void Acknowledge()
+    {
+        Parts.ForEach(static part => part.Connection.Acknowledge());
+        _read.Send();
+    }
 }

@@ -20,6 +20,8 @@ internal sealed class PacketReceipts(Action<MqttApplicationMessage, Receipt> del
 
     private const int MaxUnconfirmed = 4 * Window;
 
+    private static readonly TimeSpan s_crowdedPause = TimeSpan.FromMilliseconds(10);
+
     private readonly Lock _gate = new();
     private readonly Queue<(ushort Number, Receipt Receipt)> _open = new();
     private readonly Queue<(ushort Number, Receipt Receipt)> _sent = new();
@@ -36,6 +38,9 @@ internal sealed class PacketReceipts(Action<MqttApplicationMessage, Receipt> del
     /// <summary>Returns true if the readers are too far behind for more of the backlog.</summary>
     public Func<bool> IsCrowded { get; init; } = static () => false;
 
+    /// <summary>The clock of <see cref="WaitForRoomAsync"/>.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>True until the broker has sent what it kept for this session.</summary>
     public bool IsBacklog => _isBacklog;
 
@@ -44,6 +49,15 @@ internal sealed class PacketReceipts(Action<MqttApplicationMessage, Receipt> del
 
     /// <summary>Completes with the broker's next answer to a ping.</summary>
     public Task NextAnswer => _answered.Next;
+
+    /// <summary>Waits while the readers are too far behind for more of the backlog.</summary>
+    public async Task WaitForRoomAsync(CancellationToken cancellationToken)
+    {
+        while (IsBacklog && IsCrowded())
+        {
+            await Task.Delay(s_crowdedPause, Time, cancellationToken);
+        }
+    }
 
     /// <summary>The oldest receipt that is not sent; null for none.</summary>
     public Receipt? Oldest

@@ -17,6 +17,7 @@ internal sealed class SensorConnection : SideConnection
     public static readonly TimeSpan Expiry = TimeSpan.FromDays(1);
 
     private readonly SensorSessions _sessions;
+    private readonly TimeProvider _time;
     private readonly AsyncLock _tidying = new();
     private readonly bool _isLasting;
     private readonly ConcurrentDictionary<uint, bool> _tags = new();
@@ -42,6 +43,7 @@ internal sealed class SensorConnection : SideConnection
         Suffix = suffix;
         _isLasting = isLasting;
         _sessions = sessions;
+        _time = time;
         _isOwnTag = _tags.ContainsKey;
         Link.OnRefusal(Routes.Fail);
         Link.NextReceipts = isLasting ? NextReceipts : null;
@@ -81,7 +83,7 @@ internal sealed class SensorConnection : SideConnection
         {
             await Link.SubscribeAsync(filters, cancellationToken);
             Array.ForEach(filters, filter => _confirmed[filter] = true);
-            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+            await Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
         }
         finally
         {
@@ -144,7 +146,11 @@ internal sealed class SensorConnection : SideConnection
 
     private PacketReceipts NextReceipts()
     {
-        var next = new PacketReceipts(Pass, Acknowledge) { IsCrowded = () => Routes.All.Any(static route => route.Queue.IsCrowded) };
+        var next = new PacketReceipts(Pass, Acknowledge)
+        {
+            IsCrowded = () => Routes.All.Any(static route => route.Queue.IsCrowded),
+            Time = _time,
+        };
         if (Link.Newest?.Receipts is { } last)
         {
             next.Follow(last);
@@ -156,7 +162,7 @@ internal sealed class SensorConnection : SideConnection
     private async Task CatchUpAsync(MqttConnection connection, PacketReceipts receipts, TimeSpan? away, CancellationToken stopping)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(connection.Lost, stopping);
-        await BacklogEnd.FindAsync(connection, receipts, away, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await BacklogEnd.FindAsync(connection, receipts, away, _time, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     // After a restored backup, the session may have filters that the agent does not know. They bring copies of its messages.

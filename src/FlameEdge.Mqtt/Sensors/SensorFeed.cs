@@ -18,7 +18,6 @@ internal sealed class SensorFeed(MqttOptions options, AgentId agent, TimeProvide
 
     private static readonly TimeSpan s_lastingRefusal = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_longestStop = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(10);
 
     private readonly Lock _gate = new();
     private readonly SensorSessions _sessions = new(file, logger);
@@ -106,10 +105,12 @@ internal sealed class SensorFeed(MqttOptions options, AgentId agent, TimeProvide
     public async Task StopAsync()
     {
         Array.ForEach(_connections, static one => one.Stop());
-        for (var left = s_longestStop; left > TimeSpan.Zero && Array.Exists(_inboxes, static inbox => inbox.IsBusy); left -= s_poll)
-        {
-            await Task.Delay(s_poll, TimeProvider.System, CancellationToken.None);
-        }
+        await Deadline.TryAsync(
+            s_longestStop,
+            time,
+            token => Task.WhenAll(_inboxes.Select(inbox => inbox.WaitUntilReadAsync(token))),
+            CancellationToken.None
+        );
     }
 
     public async ValueTask DisposeAsync()
