@@ -41,7 +41,6 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     private readonly RetainedRefresh _refresh;
     private readonly RetainedDeletions _deletions;
     private readonly CredentialsWatch _watch;
-    private readonly MqttTopicFeed _feed;
     private readonly SessionObstacles _obstacles;
     private readonly MqttLiveBoard _live;
     private readonly NoticeSigner _signer;
@@ -121,13 +120,11 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         _watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
         _signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, _signer, time);
-        _feed = new MqttTopicFeed(Bulk);
-        Bulk.OnRefusal(_feed.Routes.Fail);
         _obstacles = new(Control, Bulk, _channels);
         Own = new MqttTopicFeed(Bulk, "notices");
         _live = new MqttLiveBoard(this);
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
-        _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes, _feed.Routes);
+        _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes);
     }
 
     /// <summary>The name of the agent.</summary>
@@ -141,9 +138,6 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     /// <summary>Messages about live data.</summary>
     public ILiveBoard Live => _live;
-
-    /// <summary>Messages on topics outside FlameEdge, while the connection lasts.</summary>
-    public ITopicFeed Feed => _feed;
 
     /// <summary>Publishes on a topic outside FlameEdge, as a sensor would. Completes when the broker has the message.</summary>
     /// <exception cref="ChannelException">The broker refuses the message.</exception>

@@ -5,11 +5,13 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>Receives the messages of topics over a connection with a clean session.</summary>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them.</param>
-internal sealed class MqttTopicFeed(MqttLink link, string? queueName = null) : ITopicFeed
+internal sealed class MqttTopicFeed(MqttLink link, string? queueName = null)
 {
     /// <summary>Takes the connection's messages.</summary>
     public FeedRoutes Routes { get; } = new();
 
+    /// <summary>Returns the messages that match any filter, until cancelled. A reader that falls far behind loses the oldest.</summary>
+    /// <exception cref="Diagnostics.ChannelException">The broker refuses the subscription.</exception>
     public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
         WatchAsync(filters, static () => { }, cancellationToken);
 

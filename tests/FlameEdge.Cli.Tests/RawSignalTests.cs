@@ -100,7 +100,8 @@ public sealed class RawSignalTests : IDisposable
         var settings = Settings();
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         await using var session = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("edge-1"), cancellationToken: token);
-        await using var collector = new TelemetryCollector(session.Feed, new MemoryStateStore(), TimeProvider.System, static _ => { });
+        await using var feed = SensorMessages.FeedOf(new() { Broker = broker.Uri }, "edge-1");
+        await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), TimeProvider.System, static _ => { });
         await collector.ApplyAsync([settings], token);
 
         // A retained message without samples shows that the collector has subscribed.

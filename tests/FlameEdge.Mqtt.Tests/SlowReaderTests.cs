@@ -12,13 +12,16 @@ public sealed class SlowReaderTests
 {
     private const int Sent = 1100;
 
+    private static readonly FeedReader s_last = new("last", ["plant/last"], FeedKind.Readings);
+
     [Fact]
     public async Task Each_message_that_a_slow_reader_loses_is_counted_in_its_dataset()
     {
         var token = TestContext.Current.CancellationToken;
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         await using var session = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("edge-1"), cancellationToken: token);
-        var feed = new HeldFeed(session.Feed);
+        await using var sensors = SensorMessages.FeedOf(new() { Broker = broker.Uri }, "edge-1");
+        var feed = new HeldFeed(sensors);
         await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), TimeProvider.System, static _ => { });
         var settings = new TelemetrySettings
         {
@@ -32,7 +35,7 @@ public sealed class SlowReaderTests
         await feed.Held.Task.WaitAsync(token);
 
         // A message behind the others shows that they have all arrived.
-        await using var last = session.Feed.WatchAsync(["plant/last"], token).GetAsyncEnumerator(token);
+        await using var last = sensors.WatchAsync(s_last, token).GetAsyncEnumerator(token);
         var arrived = last.MoveNextAsync().AsTask();
 
         // 1024 messages always fit the queue, and of this size no more do.
@@ -50,15 +53,17 @@ public sealed class SlowReaderTests
         Assert.InRange(status.Dropped["too slow"], Sent - 1024, Sent - 1024 + 1); // The retained message may come twice.
     }
 
-    private sealed class HeldFeed(ITopicFeed inner) : ITopicFeed
+    private sealed class HeldFeed(IDatasetFeed inner) : IDatasetFeed
     {
         public TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
+        public void Plan(IReadOnlyList<FeedReader> readers) => inner.Plan([.. readers, s_last]);
+
+        public IAsyncEnumerable<TopicMessage> WatchAsync(FeedReader reader, CancellationToken cancellationToken) =>
             inner
-                .WatchAsync(filters, cancellationToken)
+                .WatchAsync(reader, cancellationToken)
                 .Select(
                     async (TopicMessage message, CancellationToken token) =>
                     {

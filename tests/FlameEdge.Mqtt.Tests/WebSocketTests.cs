@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Tests.Security;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
@@ -42,8 +43,8 @@ public sealed class WebSocketTests : IDisposable
         var model = new byte[40_000];
         new Random(1).NextBytes(model);
 
-        await using var messages = session
-            .Feed.WatchAsync(["plant/+"], TestContext.Current.CancellationToken)
+        await using var feed = SensorMessages.FeedOf(options, "press-1");
+        await using var messages = feed.WatchAsync("plant/+", TestContext.Current.CancellationToken)
             .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         var next = messages.MoveNextAsync().AsTask();
         await session.PublishAsync("plant/model", model, retain: true, TestContext.Current.CancellationToken);

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Testing;
 
 /// <summary>Sensors' messages for one reader. None is lost, also while nobody reads.</summary>
-internal sealed class TestFeed : ITopicFeed
+internal sealed class TestFeed : IDatasetFeed
 {
     private readonly Channel<TopicMessage> _messages = Channel.CreateUnbounded<TopicMessage>();
 
@@ -24,12 +24,9 @@ internal sealed class TestFeed : ITopicFeed
     public void Publish(TopicMessage message) => _messages.Writer.TryWrite(message);
 
     /// <inheritdoc/>
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(
-        IReadOnlyList<string> filters,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
+    public async IAsyncEnumerable<TopicMessage> WatchAsync(FeedReader reader, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        foreach (var message in Recorded.Where(message => filters.Any(filter => TopicFilter.Matches(filter, message.Topic))))
+        foreach (var message in Recorded.Where(message => reader.Filters.Any(filter => TopicFilter.Matches(filter, message.Topic))))
         {
             yield return message;
         }
@@ -41,7 +38,7 @@ internal sealed class TestFeed : ITopicFeed
                 throw fault;
             }
 
-            if (_messages.Reader.TryRead(out var message) && filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
+            if (_messages.Reader.TryRead(out var message) && reader.Filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
             {
                 yield return message;
             }

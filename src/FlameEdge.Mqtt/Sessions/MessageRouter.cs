@@ -17,7 +17,6 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="board">Receives job and fleet messages.</param>
 /// <param name="live">Receives messages about live data.</param>
 /// <param name="own">Receives the messages on all of FlameEdge's topics.</param>
-/// <param name="feed">Receives the messages on other topics.</param>
 internal sealed class MessageRouter(
     AgentId agent,
     TopicScheme topics,
@@ -27,8 +26,7 @@ internal sealed class MessageRouter(
     FormerRuns former,
     MqttBulletin board,
     MqttLiveBoard live,
-    FeedRoutes own,
-    FeedRoutes feed
+    FeedRoutes own
 )
 {
     private volatile bool _isBridged;
@@ -64,14 +62,8 @@ internal sealed class MessageRouter(
                 break;
             case LiveDataTopic data:
                 live.Take(data.Topic, message);
-                if (data.Topic.Kind == LiveKind.HomeAssistant)
-                {
-                    feed.Take(message); // Home Assistant's topic is not FlameEdge's own, so the feed gets it too.
-                }
-
                 break;
             default:
-                feed.Take(message);
                 break;
         }
     }

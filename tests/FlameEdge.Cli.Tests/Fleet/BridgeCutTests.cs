@@ -77,7 +77,7 @@ public sealed class BridgeCutTests : IDisposable
         Eventually.RepeatAsync(
             send ?? (static () => Task.CompletedTask),
             client
-                .Feed.WatchAsync([topic], Stop)
+                .Own.WatchAsync([topic], Stop)
                 .FirstAsync(message => Encoding.UTF8.GetString(message.Payload.Span).Contains(text, StringComparison.Ordinal), Stop)
                 .AsTask(),
             $"{text} on {topic}"

@@ -40,7 +40,7 @@ public sealed class BridgeTests
                 "rounds={ count: 40, quorum: all, deadline: 10m }",
             ];
             var job = Outcome.OfAsync(["job", "submit", s_sample, "--watch", "--timeout", "120", .. settings, .. broker]);
-            var round = person.Feed.WatchAsync(["flameedge/job/+/+/round"], stopping.Token).FirstAsync(stopping.Token).AsTask();
+            var round = person.Own.WatchAsync(["flameedge/job/+/+/round"], stopping.Token).FirstAsync(stopping.Token).AsTask();
             await Eventually.HoldsAsync(() => round.IsCompletedSuccessfully, log.ToString);
 
             north.Line.Cut();

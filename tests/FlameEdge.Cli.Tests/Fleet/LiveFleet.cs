@@ -85,7 +85,7 @@ public sealed class LiveFleet : TestFleet
             try
             {
                 await foreach (
-                    var message in session.Feed.WatchAsync(
+                    var message in session.Own.WatchAsync(
                         [$"flameedge/fleet/{name}/+", $"flameedge/here/+/+/+/{name}/+", $"flameedge/job/+/{name}/+"],
                         bound.Token
                     )

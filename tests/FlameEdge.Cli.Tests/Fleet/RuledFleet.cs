@@ -264,7 +264,7 @@ internal sealed class RuledFleet : IAsyncDisposable
         try
         {
             // not null: it is started
-            await foreach (var message in _forger!.Feed.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], _stopping.Token))
+            await foreach (var message in _forger!.Own.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], _stopping.Token))
             {
                 _heard.Enqueue((message.Topic["flameedge/".Length..], Encoding.UTF8.GetString(message.Payload.Span)));
             }

@@ -167,7 +167,7 @@ internal sealed class Plant : IAsyncDisposable
         try
         {
             string[] filters = ["flameedge/fleet/+/+", "flameedge/live/#", "flameedge/job/cnc/controller/state"];
-            await foreach (var message in _person.Feed.WatchAsync(filters, _stopping.Token))
+            await foreach (var message in _person.Own.WatchAsync(filters, _stopping.Token))
             {
                 _last[message.Topic] = message.Payload.Span is [(byte)'{', ..] ? JsonNode.Parse(message.Payload.Span) : null;
             }

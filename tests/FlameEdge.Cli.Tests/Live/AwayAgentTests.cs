@@ -177,7 +177,7 @@ public sealed class AwayAgentTests : IDisposable
         var topics = new List<string>();
         try
         {
-            await foreach (var message in session.Feed.WatchAsync(filters, bound.Token))
+            await foreach (var message in session.Own.WatchAsync(filters, bound.Token))
             {
                 topics.Add(message.Topic);
             }

@@ -158,8 +158,8 @@ public sealed class SensorSearchTests : Tool
         var outcome = await Outcome.OfAsync("sensor", "simulate", profile, "--for", "0.001", "--broker", broker.Uri.OriginalString);
 
         Assert.Equal((ExitCode.Ok, string.Empty), (outcome.Code, outcome.Error));
-        await using var reader = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("reader"), cancellationToken: Cancel);
-        var retained = reader.Feed.WatchAsync(["+/sensor/+/state"], Cancel).Take(2).Select(static one => one.Topic).ToListAsync(Cancel);
+        await using var reader = SensorMessages.FeedOf(new() { Broker = broker.Uri }, "reader");
+        var retained = reader.WatchAsync("+/sensor/+/state", Cancel).Take(2).Select(static one => one.Topic).ToListAsync(Cancel);
         Assert.Equal(
             ["sensor-1/sensor/humidity/state", "sensor-1/sensor/temperature/state"],
             (await retained.AsTask().WaitAsync(Eventually.Limit, TimeProvider.System, Cancel)).Order(StringComparer.Ordinal)

@@ -7,7 +7,7 @@ using FlameEdge.Live.Devices;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sensors;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
@@ -18,21 +18,21 @@ namespace FlameEdge.Cli.Tests.Sparkplug;
 internal sealed class SparkplugGateway : IAsyncDisposable
 {
     private readonly SparkplugPlant _plant;
-    private readonly MqttSession _session;
+    private readonly SensorFeed _feed;
     private readonly TelemetryCollector _collector;
     private readonly MonitorRun _run;
     private readonly TestBoard _board = new();
     private int _sent = 1;
 
-    private SparkplugGateway(SparkplugPlant plant, MqttSession session, TelemetrySettings dataset, MemoryStateStore state)
+    private SparkplugGateway(SparkplugPlant plant, TelemetrySettings dataset, MemoryStateStore state)
     {
         _plant = plant;
-        _session = session;
-        _collector = new(new SessionFeed(session), state, plant.Clock, Log.Enqueue);
+        _feed = SensorMessages.FeedOf(plant.Options, "gw-1");
+        _collector = new(_feed, state, plant.Clock, Log.Enqueue);
         var settings = MonitorReading.Read("""[{"dataset":"vats","silentAfter":"20s"}]"""u8).For(["vats"]).Monitors[0];
         var host = new MonitorHost
         {
-            Agent = session.Agent,
+            Agent = new("gw-1"),
             Board = _board,
             State = state,
             DataFolder = ".",
@@ -65,8 +65,7 @@ internal sealed class SparkplugGateway : IAsyncDisposable
 
         // The retained command shows when the collector has subscribed.
         await plant.Session.PublishAsync("spBv1.0/dairy/DCMD/any/one", Guid.NewGuid().ToByteArray(), retain: true, Cancel);
-        var session = await MqttSession.ConnectAsync(plant.Options, new("gw-1"), cancellationToken: Cancel);
-        var gateway = new SparkplugGateway(plant, session, dataset, state ?? new());
+        var gateway = new SparkplugGateway(plant, dataset, state ?? new());
         await gateway._collector.ApplyAsync([dataset], Cancel);
         await gateway._collector.ObserveAsync(_ => gateway._run.Monitor, Cancel);
         await Eventually.ValueAsync(gateway.StatusAsync, static status => status.Messages > 0);
@@ -92,18 +91,9 @@ internal sealed class SparkplugGateway : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _collector.DisposeAsync();
-        await _session.DisposeAsync();
+        await _feed.DisposeAsync();
     }
 
     private JsonNode? Retained(string node, LiveKind kind) =>
         _board.Retained.TryGetValue((node, kind), out var json) ? JsonNode.Parse(json) : null;
-
-    private sealed class SessionFeed(MqttSession session) : IDatasetFeed, ICommandSender
-    {
-        public IAsyncEnumerable<TopicMessage> WatchAsync(FeedReader reader, CancellationToken cancellationToken) =>
-            session.Feed.WatchAsync(reader.Filters, cancellationToken);
-
-        public Task SendAsync(string topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) =>
-            session.Short.SendAsync(topic, payload, cancellationToken);
-    }
 }

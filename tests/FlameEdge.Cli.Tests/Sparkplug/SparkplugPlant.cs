@@ -75,7 +75,8 @@ internal sealed class SparkplugPlant : IAsyncDisposable
 
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
-        await foreach (var command in Session.Feed.WatchAsync(["spBv1.0/+/NCMD/+"], cancellationToken))
+        await using var feed = SensorMessages.FeedOf(Options, "nodes");
+        await foreach (var command in feed.WatchAsync("spBv1.0/+/NCMD/+", cancellationToken))
         {
             if (command.Topic == Mark)
             {

@@ -154,11 +154,19 @@ public sealed class BadLineTests : IAsyncLifetime
     {
         var session = await ConnectAsync(configure: options => options.Protocol = protocol);
         await session.PublishAsync("plant/camera", new byte[21_000_000], retain: true, Never);
-        var connects = Line.Connects;
+        var connects = Line.Connects + 1;
+        var answers = Line.Count(PacketType.SubAck);
+        var options = new MqttOptions
+        {
+            Broker = new($"mqtt://127.0.0.1:{Line.Port}"),
+            Protocol = protocol,
+            ConnectTimeout = Seat.Bound,
+        };
+        await using var feed = SensorMessages.FeedOf(options, "press-1", session.Logger);
 
-        await using var messages = session.Feed.WatchAsync(["plant/+"], Never).GetAsyncEnumerator(Never);
+        await using var messages = feed.WatchAsync("plant/+", Never).GetAsyncEnumerator(Never);
         var next = messages.MoveNextAsync().AsTask();
-        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= 2);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) > answers);
         await session.PublishAsync("plant/motor", "1"u8.ToArray(), retain: false, Never);
 
         Assert.True(await next.WaitAsync(Seat.Bound, Never));

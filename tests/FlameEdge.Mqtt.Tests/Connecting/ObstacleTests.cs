@@ -15,6 +15,7 @@ public sealed class ObstacleTests : IAsyncLifetime
     private const byte NotAuthorized = 0x87;
     private const int Always = 1_000_000;
     private const int BulkConnection = 1;
+    private const int SensorConnection = 2;
 
     // Pauses before another attempt are shorter than this, and timeouts are longer.
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
@@ -120,16 +121,22 @@ public sealed class ObstacleTests : IAsyncLifetime
     {
         await _session.PublishAsync("plant/motor", "1"u8.ToArray(), retain: true, Token);
         var answers = _line.Count(PacketType.SubAck);
-        await using var messages = _session.Feed.WatchAsync(["plant/+"], Token).GetAsyncEnumerator(Token);
+        var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{_line.Port}"), ConnectTimeout = s_timeout };
+        await using var feed = SensorMessages.FeedOf(options, "reader");
+        await using var messages = feed.WatchAsync("plant/+", Token).GetAsyncEnumerator(Token);
         Assert.True(await messages.MoveNextAsync());
         await Eventually.HoldsAsync(() => _line.Count(PacketType.SubAck) > answers);
         await _session.PublishAsync("plant/motor", ReadOnlyMemory<byte>.Empty, retain: true, Token);
-        Assert.True(await messages.MoveNextAsync());
+
+        // The retained message may come twice.
+        while (!messages.Current.Payload.IsEmpty)
+        {
+            Assert.True(await messages.MoveNextAsync());
+        }
 
         _line.Answer(PacketType.SubAck, NoReason);
-        _line.EndOne(BulkConnection);
-        var next = messages.MoveNextAsync().AsTask();
-        await _clock.SkipPausesAsync(s_longestPause, () => next.IsCompleted);
+        _line.EndOne(SensorConnection);
+        var next = messages.MoveNextAsync().AsTask().WaitAsync(Eventually.Limit, Token);
 
         var refusal = await Assert.ThrowsAsync<ChannelException>(() => next);
         Assert.Contains("a subscription to plant/+", refusal.Message, StringComparison.Ordinal);

@@ -100,7 +100,7 @@ public class TestFleet : IAsyncLifetime
     {
         try
         {
-            await foreach (var message in _observer.Feed.WatchAsync(["flameedge/fleet/+/+", "flameedge/job/+/+/state"], _stopping.Token))
+            await foreach (var message in _observer.Own.WatchAsync(["flameedge/fleet/+/+", "flameedge/job/+/+/state"], _stopping.Token))
             {
                 _lastMessages[message.Topic] = Encoding.UTF8.GetString(message.Payload.Span);
             }
