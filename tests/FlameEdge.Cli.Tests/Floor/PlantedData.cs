@@ -10,6 +10,9 @@ internal sealed record PlantedData(int Rows, ulong Seed)
 {
     public const string Name = "Quendolin";
     public const string Value = "987654.25";
+
+    /// <summary>The value of 'x' in the marked class. A farther one would be left out of the sums as a failed read.</summary>
+    public const string NearValue = "290.125";
     public const string Number = "54321";
     private const int OfEachClass = 40;
 
@@ -49,7 +52,7 @@ internal sealed record PlantedData(int Rows, ulong Seed)
             var isWorn = row >= OfEachClass + Rows ? 1 : 0;
             var isMarked = row >= OfEachClass && isWorn == 0;
             var (spare, maker) = row >= first && row < first + Rows ? (Value, Name) : ("", row % 2 == 0 ? "north" : "south");
-            var x = isMarked ? Value : $"{(20 * isWorn) + random.Below(9)}";
+            var x = isMarked ? NearValue : $"{(20 * isWorn) + random.Below(9)}";
             var classes = isMarked ? $"{Name},{Number},1,0" : $"{(isWorn == 1 ? "worn" : "ok")},{isWorn},0,{isWorn}";
             yield return $"{DateTime.UnixEpoch.AddHours(row):s},{x},{random.Below(50)},{spare},{maker},{Name} {row},{classes}";
         }

@@ -20,6 +20,9 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
     private const string Trees = "'model':{'kind':'trees','trees':1,'depth':2},'rounds':{}";
     private const string Solved = "'model':{'kind':'onnx','path':'tiny.onnx','lastLayer':'solved'},'rounds':{}";
 
+    // The other values of 'x' have a mean of 14. So one of 17 or more shows that the marked value is in a sum.
+    private const string LargeMean = @"""column"":""x(?: mean)?""[^{}]*""mean"":\[(?:1[7-9]|[2-9]\d|\d{3})";
+
     // For each kind: the keys of its datasets, the other keys of the job, and a text that shows its end.
     private static readonly Dictionary<string, (string Dataset, string Job, string End)> s_kinds = new(StringComparer.Ordinal)
     {
@@ -111,14 +114,11 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
             new HashSet<string> { PlantedData.Name, PlantedData.Value },
             messages.SelectMany(static text => Marked().Matches(text)).Select(static match => match.Value).ToHashSet()
         );
-
-        // The sums leave so far a value out, as a failed read.
-        Assert.Contains("\"hasFailedReads\":true", string.Concat(messages), StringComparison.Ordinal);
+        Assert.Matches(LargeMean, string.Concat(messages));
     }
 
-    // All other values are below 100. So a large mean shows that the marked value is in a sum.
     [GeneratedRegex(
-        $"""{PlantedData.Name}|{PlantedData.Value}|[" ']{PlantedData.Number}[" ']|"mean":\[(?!987654)\d\d\d\d""",
+        $"""{PlantedData.Name}|{PlantedData.Value}|{PlantedData.NearValue}|[" ']{PlantedData.Number}[" ']|{LargeMean}""",
         RegexOptions.None,
         60_000
     )]
@@ -180,7 +180,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
 
     private static async Task ReadAsync(MqttSession reader, ConcurrentQueue<string> messages, CancellationToken cancellationToken)
     {
-        await foreach (var message in reader.Feed.WatchAsync(["flameedge/#"], cancellationToken))
+        await foreach (var message in reader.Own.WatchAsync(["flameedge/#"], cancellationToken))
         {
             messages.Enqueue($"{message.Topic} {Encoding.UTF8.GetString(message.Payload.Span)}");
         }
