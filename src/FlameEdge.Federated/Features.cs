@@ -16,6 +16,7 @@ using FlameEdge.Federated.Solving;
 using FlameEdge.Federated.Training;
 using FlameEdge.Federated.Trees;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -38,8 +39,8 @@ internal static class Features
         model.IsOnlyWeights ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
 
     /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
-    public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) =>
-        (IOwnUpdates?)TreeUpdates.For(job, trainer) ?? SolvedUpdates.For(trainer);
+    public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer, DataDescription? description = null) =>
+        (IOwnUpdates?)TreeUpdates.For(job, trainer, description) ?? SolvedUpdates.For(trainer);
 
     /// <summary>How a trainer chooses its aggregator.</summary>
     public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) =>

@@ -9,11 +9,11 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Trees;
 
 /// <summary>The aggregator's part in boosted trees: updates are sums over rows, and it grows trees from them.</summary>
-internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
+internal sealed class TreeUpdates(JobSpec job, TreeShape shape, DataDescription? described) : IOwnUpdates
 {
     private readonly TreeGrower _grower = new(shape, job.Training.LearningRate, job.Seed)
     {
-        HasCategories = job.Datasets.Values.Any(static dataset => dataset.Source is { Categories.Count: > 0 }),
+        Categories = CategoriesOf(job, shape, described),
     };
 
     /// <inheritdoc/>
@@ -23,7 +23,8 @@ internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
     public IServerOptimizer Server => _grower;
 
     /// <summary>Creates the aggregator's part; null if the job has no trees.</summary>
-    public static TreeUpdates? For(JobSpec job, ITrainer trainer) => trainer is TreeTrainer trees ? new(job, trees.Shape) : null;
+    public static TreeUpdates? For(JobSpec job, ITrainer trainer, DataDescription? description = null) =>
+        trainer is TreeTrainer trees ? new(job, trees.Shape, description) : null;
 
     /// <inheritdoc/>
     public IReadOnlyList<FeatureShare> ImportanceOf(DataDescription? description)
@@ -35,6 +36,18 @@ internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
 
         FeatureShare ShareOf(float gain, int index) =>
             new(names.Count == gains.Length ? names[index] : $"feature {index}", total > 0 ? gain / total : 0);
+    }
+
+    // Categories that a job lists under 'features' are drawn like measured values: stored runs have begun that way.
+    private static int[] CategoriesOf(JobSpec job, TreeShape shape, DataDescription? description)
+    {
+        if (description is null || !job.Datasets.Values.Any(static dataset => dataset.Source is { Categories.Count: > 0 }))
+        {
+            return [];
+        }
+
+        bool[] areCategories = [.. description.Features.SelectMany(static one => Enumerable.Repeat(one.Kind == "category", one.Width))];
+        return areCategories.Length == shape.Features ? [.. Enumerable.Range(0, shape.Features).Where(at => areCategories[at])] : [];
     }
 
     // If the job file fixes the features, the workers agree on no description. The names then come from the job file.

@@ -14,8 +14,8 @@ internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong see
 
     private readonly float[] _gains = new float[shape.Features];
 
-    /// <summary>True if the job has the key <c>categories</c>.</summary>
-    public bool HasCategories { get; init; }
+    /// <summary>The features that stand for the texts of the key <c>categories</c>.</summary>
+    public IReadOnlyList<int> Categories { get; init; } = [];
 
     /// <inheritdoc/>
     public UpdateWeighting Weighting => UpdateWeighting.Samples;
@@ -66,7 +66,7 @@ internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong see
         }
 
         model[^1]++;
-        TreePlan.Draw(shape, seed, _gains, model, HasCategories);
+        TreePlan.Draw(shape, seed, _gains, model, Categories);
     }
 
     private void WriteLevel(PooledSums sums, int tree, int level, Span<float> model)

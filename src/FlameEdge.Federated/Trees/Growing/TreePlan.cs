@@ -12,20 +12,54 @@ internal static class TreePlan
     /// <param name="seed">The job's seed.</param>
     /// <param name="gains">The total gain of each feature so far.</param>
     /// <param name="model">A model whose <c>grown</c> is up to date.</param>
-    /// <param name="hasCategories">True if texts add many features, which would crowd out the measured ones in an even draw.</param>
-    public static void Draw(TreeShape shape, ulong seed, ReadOnlySpan<float> gains, Span<float> model, bool hasCategories = false)
+    /// <param name="categories">The features that are 0 or 1 for a text. They are drawn apart from the measured ones.</param>
+    public static void Draw(TreeShape shape, ulong seed, float[] gains, Span<float> model, IReadOnlyList<int>? categories = null)
     {
         var trees = new TreeModel(shape, model);
         var random = new PortableRandom(seed, (ulong)trees.Grown);
-        var chances = Chances(gains, followsGains: hasCategories || gains.Length > ManyFeatures);
         var plan = model[trees.PlanRange];
         for (var level = 0; level < shape.Depth; level++)
         {
-            DrawLevel([.. chances], random, plan.Slice(2 * level * TreeShape.Planned, 2 * TreeShape.Planned));
+            var pairs = plan.Slice(2 * level * TreeShape.Planned, 2 * TreeShape.Planned);
+            if (categories is { Count: > 0 } && categories.Count < gains.Length)
+            {
+                DrawApart(gains, categories, isDeepest: level == shape.Depth - 1, random, pairs);
+            }
+            else
+            {
+                Repeat(pairs, DrawDifferent(Chances(gains, followsGains: gains.Length > ManyFeatures), random, pairs));
+            }
         }
     }
 
-    // With many features or with categories, half of a feature's chance follows its share of the gains.
+    // A category is often a coarse copy of a measured value, and a split on it near the root keeps the finer splits apart. So categories
+    // start with one place at the deepest level, and earn more with their gains.
+    private static void DrawApart(float[] gains, IReadOnlyList<int> categories, bool isDeepest, PortableRandom random, Span<float> pairs)
+    {
+        var total = gains.Sum(static gain => (double)gain);
+        var share = total > 0 ? categories.Sum(feature => (double)gains[feature]) / total : 0;
+        var earned = (int)(TreeShape.Planned * Math.Sqrt(share));
+        var places = Math.Clamp(earned, isDeepest ? 1 : 0, Math.Min(categories.Count, TreeShape.Planned - 1));
+        DrawAmong([.. categories], gains, random, pairs[..(2 * places)]);
+        DrawAmong([.. Enumerable.Range(0, gains.Length).Except(categories)], gains, random, pairs[(2 * places)..]);
+    }
+
+    // The features with the largest gains come first, so spare places repeat these.
+    private static void DrawAmong(int[] features, float[] gains, PortableRandom random, Span<float> pairs)
+    {
+        var chances = Chances(Array.ConvertAll(features, feature => gains[feature]), followsGains: true);
+        var different = Math.Min(features.Length, pairs.Length / 2);
+        int[] drawn = [.. Enumerable.Range(0, different).Select(_ => features[Take(chances, random)]).OrderByDescending(one => gains[one])];
+        for (var place = 0; place < different; place++)
+        {
+            pairs[2 * place] = drawn[place];
+            pairs[(2 * place) + 1] = random.Below(TreeBins.CellWidth);
+        }
+
+        Repeat(pairs, different);
+    }
+
+    // Half of a feature's chance can follow its share of the gains.
     private static double[] Chances(ReadOnlySpan<float> gains, bool followsGains)
     {
         var chances = new double[gains.Length];
@@ -44,7 +78,7 @@ internal static class TreePlan
         return chances;
     }
 
-    private static void DrawLevel(double[] chances, PortableRandom random, Span<float> pairs)
+    private static int DrawDifferent(double[] chances, PortableRandom random, Span<float> pairs)
     {
         var different = Math.Min(chances.Length, TreeShape.Planned);
         for (var place = 0; place < different; place++)
@@ -53,10 +87,16 @@ internal static class TreePlan
             pairs[(2 * place) + 1] = random.Below(TreeBins.CellWidth);
         }
 
-        // With few features, the remaining places repeat them with evenly spread shifts. The round then tries more limits of each feature.
-        var spread = TreeBins.CellWidth / (((TreeShape.Planned - 1) / different) + 1);
-        for (var place = different; place < TreeShape.Planned; place++)
+        return different;
+    }
+
+    // With few features, the remaining places repeat them with evenly spread shifts. The round then tries more limits of each feature.
+    private static void Repeat(Span<float> pairs, int different)
+    {
+        var places = pairs.Length / 2;
+        for (var place = different; place < places; place++)
         {
+            var spread = TreeBins.CellWidth / (((places - 1) / different) + 1);
             pairs[2 * place] = pairs[2 * (place - different)];
             pairs[(2 * place) + 1] = ((int)pairs[(2 * (place - different)) + 1] + spread) % TreeBins.CellWidth;
         }

@@ -138,4 +138,27 @@ public sealed class TreeGrowerTests
             Assert.Equal(Math.Min(8, features), planned.DistinctBy(pair => pair.Feature).Count());
         }
     }
+
+    [Theory]
+    [InlineData(0, 0, 1)]
+    [InlineData(1, 4, 4)]
+    [InlineData(1e6, 7, 7)]
+    public void Categories_take_the_places_of_measured_features_only_as_they_gain(float gain, int above, int deepest)
+    {
+        const int Measured = 3;
+        var shape = new TreeShape(1, 3, 40, 1);
+        var values = new float[shape.Model.Length];
+        var gains = new float[shape.Features];
+        (gains[1], gains[20]) = (3, gain);
+
+        TreePlan.Draw(shape, 1, gains, values, [.. Enumerable.Range(Measured, shape.Features - Measured)]);
+
+        var levels = Enumerable
+            .Range(0, shape.Depth)
+            .Select(level => Enumerable.Range(0, 8).Select(place => new TreeModel(shape, values).Planned(level, place)).ToArray())
+            .ToArray();
+        Assert.Equal([above, above, deepest], levels.Select(level => level.Count(pair => pair.Feature >= Measured)));
+        Assert.All(levels, level => Assert.Equal(8, level.Distinct().Count()));
+        Assert.Equal(Math.Min(Measured, 8 - deepest), levels[^1].Select(pair => pair.Feature).Distinct().Count(one => one < Measured));
+    }
 }
