@@ -203,7 +203,7 @@ internal abstract class TopAggregator : IRole
         _costs = new RoundCosts(_context, _channel.Endpoint.Channel);
         _inbox = new ChannelInbox(_channel, _context.Time, _scores, _traffic);
         _writer = new ModelWriter(_context.DownCodecOf(_channel));
-        _ownUpdates = Features.UpdatesOf(_context.Job, _trainer);
+        _ownUpdates = Features.UpdatesOf(_context.Job, _trainer, _context.Description);
         _step = new ServerStep(_context.Job, _trainer.Layout, _ownUpdates);
         _stop = new EarlyStop(_context, _checkpoints, _rounds, _step.Kept);
         Open(_inbox, cancellationToken);
@@ -285,6 +285,7 @@ internal abstract class TopAggregator : IRole
 
     private async Task AggregateAsync(CancellationToken cancellationToken)
     {
+        await BeginLastRoundsAsync(cancellationToken);
         var number = _rounds.Count + 1;
         _cohort = Cohort;
         var start = _context.Time.GetTimestamp();
@@ -355,6 +356,23 @@ internal abstract class TopAggregator : IRole
         _result = _costs!.AddTo(result, HasBegun ? _rounds[^1] : null, traffic, _rounds.Seconds);
     }
 
+    private async Task BeginLastRoundsAsync(CancellationToken cancellationToken)
+    {
+        if (!_stop!.AreLastRoundsDue)
+        {
+            return;
+        }
+
+        await _committing;
+        if (await _stop.BeginLastRoundsAsync(cancellationToken) is { } best)
+        {
+            // The best model is not one round's change away from the model that the workers hold.
+            _writer = new ModelWriter(_context.DownCodecOf(_channel!));
+            _model = Server.Resume(best);
+            _modelHash = _model.ContentHash();
+        }
+    }
+
     private async Task AdvanceModelAsync(CollectedRound collected, OutgoingModel outgoing, CancellationToken cancellationToken)
     {
         // The model is not changed in place while it may still be in transit. The previous model's buffer is free if sends end with
@@ -371,6 +389,7 @@ internal abstract class TopAggregator : IRole
         {
             Traceparent = _trace?.Id,
             Update = UpdateForm.Of(Server.Update, Server.Travel),
+            WithHeldOut = _stop!.LearnsHeldOut,
         };
 
     private void ThrowIfRoundMustRepeat(int number, CollectedRound collected)
@@ -389,7 +408,7 @@ internal abstract class TopAggregator : IRole
 
     private async Task EvaluateAsync(CancellationToken cancellationToken)
     {
-        if (_evaluation is null)
+        if (_evaluation is null || _stop!.LearnsHeldOut)
         {
             return;
         }
@@ -406,7 +425,7 @@ internal abstract class TopAggregator : IRole
     // Trainers score the model that they are about to train, which is the result of the previous round.
     private async Task ScoreFormerAsync(int number, CancellationToken isOver)
     {
-        if (_scores is null || await _scores.GatherAsync(_run, number, isOver) is not { } score)
+        if (_scores is null || _stop!.LearnsHeldOut || await _scores.GatherAsync(_run, number, isOver) is not { } score)
         {
             return;
         }
@@ -427,7 +446,7 @@ internal abstract class TopAggregator : IRole
 
     private async Task ScoreLastAsync(CancellationToken cancellationToken)
     {
-        if (_scores is null || LacksSums || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
+        if (_scores is null || LacksSums || _stop!.LearnsHeldOut || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
         {
             return;
         }
@@ -493,6 +512,7 @@ internal abstract class TopAggregator : IRole
             Start = _start.Score,
             Module = _module,
             Stop = _stop!.Stored(blob),
+            LastRounds = _stop.Last,
         };
         await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
 
@@ -502,19 +522,37 @@ internal abstract class TopAggregator : IRole
 
     private async Task ReturnToBestAsync(CancellationToken cancellationToken)
     {
-        if (!HasFailed && await _stop!.ChooseAsync(cancellationToken) is { } best)
+        if (HasFailed)
+        {
+            return;
+        }
+
+        if (_stop!.LearnsHeldOut)
+        {
+            _stop.KeepBestScores();
+        }
+        else if (await _stop.ChooseAsync(cancellationToken) is { } best)
         {
             _model = Server.Resume(best);
-            await SaveAsync(_rounds[^1], [], cancellationToken);
-            ReportScore();
         }
+        else
+        {
+            return;
+        }
+
+        await SaveAsync(_rounds[^1], [], cancellationToken);
+        ReportScore();
     }
 
     private async Task ScoreSitesAsync(CancellationToken cancellationToken)
     {
-        if (_rounds is [.., { EvaluationRows: not null } last] && _evaluation is { Parts.Count: > 1 })
+        if (
+            _rounds is [.., { EvaluationRows: not null } last]
+            && _evaluation is { Parts.Count: > 1 }
+            && (_stop!.LearnsHeldOut ? await _stop.BestAsync(cancellationToken) : _model) is { } scored
+        )
         {
-            _trainer!.Load(Model);
+            _trainer!.Load(scored.Values[.._trainer.Layout.Length]);
             _rounds[^1] = await _context.Compute.RunAsync(
                 _context.Training.Threads,
                 () => SiteScores.AddTo(last, _trainer, _evaluation, cancellationToken),

@@ -58,7 +58,7 @@ public static class FlameEdgeJob
 
     /// <summary>
     /// Creates a job that learns to predict a column of CSV files with boosted trees. Each file holds the rows of one trainer, which does
-    /// not share them. A fifth of the rows is held out to test the model.
+    /// not share them. A fifth of the rows is held out to test the model, and the last rounds then learn from these rows too.
     /// </summary>
     /// <remarks>When the job runs, it chooses the columns of texts to learn from, as <c>flame-edge run --label</c> does.</remarks>
     /// <param name="files">The files; at least one.</param>

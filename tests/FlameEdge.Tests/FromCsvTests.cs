@@ -16,7 +16,7 @@ public sealed class FromCsvTests : IDisposable
 
     [Fact]
     public void Without_a_model_the_job_learns_trees() =>
-        AssertSame(FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"), "}]\nmodel: { kind: trees }");
+        AssertSame(FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"), "}]\nmodel: { kind: trees, trees: 245 }");
 
     [Fact]
     public void With_rounds_the_job_is_that_of_the_released_versions() =>

@@ -20,9 +20,10 @@ public class ShortProgramTests
             predicted.Add(row.Class);
         }
 
-        // Counted here, row by row, with rows that nobody learned from.
+        // Counted here, row by row, with the model that has not learned from these rows.
+        using var before = await FlameEdgeJob.RunAsync(job with { Rounds = job.Rounds with { WithHeldOut = 0 } });
         var held = Presses.Files.SelectMany(Presses.HeldOut).ToList();
-        var right = held.Count(row => result.Model.Predict(row).Class == (string?)row["state"]);
+        var right = held.Count(row => before.Model.Predict(row).Class == (string?)row["state"]);
         Assert.Equal(177, held.Count);
         Assert.Equal(right / 177.0, result.Accuracy);
         Assert.InRange(right, 168, 177);

@@ -51,7 +51,7 @@ public sealed record RoundResult
     public IReadOnlyDictionary<string, double>? Metrics { get; init; }
 
     /// <summary>
-    /// The round whose model <c>rounds.earlyStop</c> has chosen. Only the last round has it, with the chosen model and its scores.
+    /// The round whose model <c>rounds.earlyStop</c> has chosen. Only the last round has it, with that round's scores.
     /// </summary>
     public int? BestRound { get; init; }
 

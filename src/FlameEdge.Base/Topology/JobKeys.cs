@@ -220,6 +220,7 @@ internal static class JobKeys
     [
         "count",
         "earlyStop",
+        "withHeldOut",
         "quorum",
         "eager",
         "deadline",

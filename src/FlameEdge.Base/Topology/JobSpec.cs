@@ -357,6 +357,9 @@ public sealed record RoundSpec
     /// <summary>The rounds without a gain on the scored rows after which the run ends with its best model; 0 to run all rounds.</summary>
     internal int EarlyStop { get; init; }
 
+    /// <summary>The last rounds of trees with an early stop, which also learn from the held-out rows; 0 to keep these rows out.</summary>
+    public int WithHeldOut { get; init; }
+
     /// <summary>The number of workers whose updates make a round valid; null for the whole cohort.</summary>
     public int? Quorum { get; init; }
 

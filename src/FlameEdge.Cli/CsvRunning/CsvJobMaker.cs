@@ -151,6 +151,17 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
                 }
                 : oldest,
         };
+        if (job.Model.IsTrees && scoresLastRows && !held.HasFiles && !settings.ChoosesScoredRows)
+        {
+            made.WithHeldOut = new(settings.TreeOf(stopping with { LearnsHeldOut = true }), kinds, folder, lines)
+            {
+                Doubts = made.Doubts,
+                Marks = [MadeJob.HeldOut],
+                Former = made,
+            };
+            return settings.ChoosesRounds ? made : made.WithHeldOut;
+        }
+
         return held.KeepsRange && MachineAge.Of(labels, job, settings.TryRead(job, kinds), request.Model?.Described?.Description) is { } age
             ? new(age.AddTo(held.TreeOf(stopping, settings)), kinds, folder, [.. lines, .. held.LinesOf(job), age.Line])
             {

@@ -23,6 +23,12 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     public bool ChoosesTraining =>
         Keys.Any(static key => key.Split('.') is ["training" or "optimizer" or "topology", ..] or ["rounds"] or ["rounds", "count"]);
 
+    /// <summary>True if a setting decides which rounds trees run, or which workers run them.</summary>
+    public bool ChoosesRounds =>
+        Keys.Any(static key =>
+            key.Split('.') is ["topology", ..] or ["rounds" or "model"] or ["rounds", "count" or EarlyStopKey.Name] or ["model", "trees"]
+        );
+
     /// <summary>The key of each setting.</summary>
     public IEnumerable<string> Keys => sets.Select(static set => set.Split('=')[0].Trim());
 

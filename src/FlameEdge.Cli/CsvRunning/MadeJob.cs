@@ -20,6 +20,9 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="decisions">One line for each decision that was made from the files' content.</param>
 internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folder, IReadOnlyList<string> decisions) : IMadeJob
 {
+    /// <summary>The key of a job that also learns from its held-out rows.</summary>
+    public const string HeldOut = "withHeldOut:";
+
     private const string Predictor = "predictor.onnx";
     private const string LastLayer = "lastLayer:";
     private const string Change = "learn: change";
@@ -39,6 +42,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <summary>The job that earlier releases made from the same command line.</summary>
     public MadeJob? Former { get; init; }
+
+    /// <summary>The job that also learns from its held-out rows. A run that began with it resumes with it, also with other rounds.</summary>
+    public MadeJob? WithHeldOut { get; set; }
 
     /// <summary>Makes the job of releases that ignored the description in the model file; null if it has none.</summary>
     public Func<MadeJob>? Undescribed { get; init; }
@@ -84,6 +90,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
                     ChosenInputs.Of(saved)
                 )
                 .ForResume(),
+            { } saved when WithHeldOut is { } job && Has(saved, HeldOut) && !Has(_text, HeldOut) => job,
             { } saved when Has(saved, LastLayer) => this,
             not null when BeforeSolving is { } make && Has(_text, LastLayer) => make().ForResume(),
             { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),

@@ -22,6 +22,9 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
     /// <summary>The layout of the updates; null if it is that of the model.</summary>
     public UpdateForm? Update { get; init; }
 
+    /// <inheritdoc cref="ModelHead.WithHeldOut"/>
+    public bool WithHeldOut { get; init; }
+
     /// <summary>The head of a model that is sent <paramref name="elapsed"/> after the start of the round.</summary>
     public ModelHead Head(TimeSpan remaining, string? against, TimeSpan elapsed = default) =>
         new()
@@ -33,6 +36,7 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
             Plan = Plan,
             Takeover = Takeover,
             Update = Update,
+            WithHeldOut = WithHeldOut,
             LossThreshold = Pace?.LossThreshold,
             PaceSeconds = Pace?.Deadline is { } pace ? Math.Max(0, (pace - elapsed).TotalSeconds) : null,
             RemainingSeconds = Math.Max(0, remaining.TotalSeconds),

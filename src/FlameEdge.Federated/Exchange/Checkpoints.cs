@@ -44,6 +44,9 @@ internal sealed record Checkpoint
     /// <summary>The search for the best round; null if the run began without <c>rounds.earlyStop</c>.</summary>
     public StopState? Stop { get; init; }
 
+    /// <summary>The rounds that also learn from held-out rows; null if the run began without <c>rounds.withHeldOut</c>.</summary>
+    public LastRounds? LastRounds { get; init; }
+
     /// <summary>
     /// The round's confusion matrix. It is stored here, not in the round's record, because old checkpoints are deleted and records are
     /// kept.

@@ -35,6 +35,10 @@ internal sealed record ModelHead
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ScoreOnly { get; init; }
 
+    /// <summary>True if trainers also learn from their held-out rows, and send no score.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WithHeldOut { get; init; }
+
     /// <summary>Set if a replica gets the model again to take over its group; null otherwise.</summary>
     public Takeover? Takeover { get; init; }
 

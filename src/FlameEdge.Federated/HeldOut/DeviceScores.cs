@@ -21,7 +21,11 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
 
     /// <summary>Loads the held-out rows; null if there are too few, or if another worker scores the model.</summary>
     public static async Task<Dataset?> RowsAsync(RoleContext context, CancellationToken cancellationToken) =>
-        context is { Worker.Dataset: { } id, Job.Evaluation: null, HasAllData: false }
+        context.HasAllData ? null : await HeldRowsAsync(context, cancellationToken);
+
+    /// <summary>Loads the held-out rows; null if there are too few, or if the job names an evaluation.</summary>
+    public static async Task<Dataset?> HeldRowsAsync(RoleContext context, CancellationToken cancellationToken) =>
+        context is { Worker.Dataset: { } id, Job.Evaluation: null }
         && context.Job.Datasets[id] is { HoldOut: > 0 } dataset
         && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held
         && !context.Floor.Withholds(held.Count)
@@ -33,7 +37,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     /// </summary>
     public override async Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken)
     {
-        if (held is null && !round.Terms.ScoreOnly)
+        if (round.Terms.WithHeldOut || (held is null && !round.Terms.ScoreOnly))
         {
             return;
         }

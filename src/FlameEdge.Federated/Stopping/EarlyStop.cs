@@ -10,7 +10,8 @@ namespace FlameEdge.Federated.Stopping;
 /// <summary>The top aggregator's part in <c>rounds.earlyStop</c>. It ends the rounds, and brings back the best model.</summary>
 /// <remarks>
 /// The last checkpoint and the last record get the best model and its scores. While a
-/// checkpoint is being stored, only <see cref="IsOver"/> may be used.
+/// checkpoint is being stored, only the properties may be used. With <c>rounds.withHeldOut</c>, <see cref="LastRounds"/> follow the
+/// search. They have no scores, so the last record gets the best ones from before.
 /// </remarks>
 /// <param name="layout">The layout of a checkpoint's values.</param>
 internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, RoundHistory rounds, ParameterLayout layout)
@@ -19,20 +20,40 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     private string? _newestBlob;
     private bool _hasReportedClass;
 
-    /// <summary>True if the run has waited long enough for a gain.</summary>
-    public bool IsOver => _state?.IsOver(Patience) == true;
+    /// <summary>True if no more rounds are needed.</summary>
+    public bool IsOver => LearnsHeldOut ? rounds.Count >= Last?.Last : HasWaited && !AreLastRoundsDue;
+
+    /// <summary>The state of <c>rounds.withHeldOut</c>; null if the run has no such rounds.</summary>
+    public LastRounds? Last { get; private set; }
+
+    /// <summary>True once the held-out rows are learned from. They score no model from then on.</summary>
+    public bool LearnsHeldOut => Last?.First is not null;
+
+    /// <summary>True if the next round is the first to learn from the held-out rows.</summary>
+    public bool AreLastRoundsDue => PlansLastRounds && (HasWaited || rounds.Count >= LatestSearch);
 
     /// <summary>Explains the model that the run ended with; null if the early stop has changed nothing.</summary>
     public string? Reason =>
-        rounds is [.., { BestRound: { } best }] && (IsOver || best < rounds.Count)
+        rounds is not [.., { BestRound: { } best }] ? null
+        : Last is { First: { } first }
+            ? $"the score is that of round {best}. From round {first} on, the trees also learned from the held-out rows. "
+                + "To keep these rows out, set rounds.withHeldOut to 0"
+        : IsOver || best < rounds.Count
             ? $"{(IsOver ? $"no gain in {_state?.Waited} rounds. " : "")}The held-back rows chose the model of round {best}, "
                 + "so new rows may score a little worse"
-            : null;
+        : null;
 
     /// <summary>The round whose stored record is out of date, because the run had ended there with its best model.</summary>
     public int? Reopened { get; private set; }
 
     private int Patience => context.Job.Rounds.EarlyStop;
+
+    private bool HasWaited => _state?.IsOver(Patience) == true;
+
+    // Without a score from before, the run would have none at all.
+    private bool PlansLastRounds => Last is { First: null } && _state?.Best is not null && LatestSearch < context.Job.Rounds.Count;
+
+    private int LatestSearch => context.Job.Rounds.Count - LastRounds.CountOf(context.Job.Rounds);
 
     // The outputs of trees change only when the first tree has all its levels.
     private int IdleRounds => context.Job.Model is { IsTrees: true } model ? model.Depth ?? TreeSettings.UsualDepth : 0;
@@ -48,6 +69,18 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
         {
             Say($"rounds.earlyStop has no effect: {obstacle}");
         }
+
+        if (context.Job.Rounds.WithHeldOut == 0)
+        {
+            return;
+        }
+
+        obstacle = _state is null ? "it needs rounds.earlyStop" : LastRounds.Obstacle(context.Job);
+        Last = obstacle is null ? new() : null;
+        if (obstacle is not null)
+        {
+            Say($"rounds.withHeldOut has no effect: {obstacle}");
+        }
     }
 
     /// <summary>Continues the search. A run that has ended gets back its last model, because more rounds may follow.</summary>
@@ -55,7 +88,8 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     {
         var state = stored.Checkpoint.Stop;
         _newestBlob = stored.Checkpoint.Blob;
-        _state = Patience > 0 && state is not null ? state with { Last = null } : null;
+        Last = stored.Checkpoint.LastRounds;
+        _state = (Patience > 0 || LearnsHeldOut) && state is not null ? state with { Last = null } : null;
         if (Patience > 0 && state is null)
         {
             Say("rounds.earlyStop has no effect: this run began without it");
@@ -81,7 +115,13 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     /// <param name="isStored">True if the round's checkpoint is stored already.</param>
     public void Judge(bool isStored)
     {
-        if (_state is null || IsOver || rounds.Completed <= IdleRounds || rounds[^1] is not { Outcome: RoundOutcome.Completed } round)
+        if (_state is null || HasWaited || rounds.Completed <= IdleRounds || rounds[^1] is not { Outcome: RoundOutcome.Completed } round)
+        {
+            return;
+        }
+
+        // The trainers' score of the search's last round would come too late. No run uses it, so that all choose the same model.
+        if (LearnsHeldOut || AreLastRoundsDue)
         {
             return;
         }
@@ -104,6 +144,27 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     {
         _newestBlob = blob;
         return _state = _state is { Best: { Blob: null } best } ? _state with { Best = best with { Blob = blob } } : _state;
+    }
+
+    /// <summary>Begins the rounds that are due, and returns the values that they start from; null for the newest ones.</summary>
+    /// <remarks>It follows from the newest checkpoint alone, so a run that is killed before the next one begins them in the same way.</remarks>
+    public async Task<ParameterSet?> BeginLastRoundsAsync(CancellationToken cancellationToken)
+    {
+        Last = new(rounds.Count + 1, rounds.Count + LastRounds.CountOf(context.Job.Rounds));
+        return HasWaited ? await BestAsync(cancellationToken) : null;
+    }
+
+    /// <summary>The values of the best round; null if there is none, or if they are not stored here.</summary>
+    public async Task<ParameterSet?> BestAsync(CancellationToken cancellationToken) =>
+        _state?.Best is { } best ? await ReadAsync(best, cancellationToken) : null;
+
+    /// <summary>Gives the last record the best scores from before the held-out rows were learned. It keeps its own model.</summary>
+    public void KeepBestScores()
+    {
+        if (_state?.Best is { } best && rounds[^1] is var last)
+        {
+            rounds[^1] = best.Into(last) with { Model = last.Model, Norm = last.Norm, BestRound = best.Record.Round };
+        }
     }
 
     /// <summary>Gives the last record the best round's scores, and returns that round's values; null if the last model stays.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Training;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Models;
@@ -8,6 +9,8 @@ namespace FlameEdge.Federated.Trees;
 /// <summary>The trainer's side of boosted trees. It does not train a model, but sends the sums of its rows' gradients.</summary>
 internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerPart
 {
+    private Dataset[]? _withHeldOut;
+
     /// <summary>Opens a model of kind <c>trees</c>; null for other kinds.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">Trees cannot have this size.</exception>
     public static TreeTrainer? Open(ModelSpec model, IReadOnlyList<int> sampleShape, int outputs, TrainingSpec training) =>
@@ -19,7 +22,21 @@ internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerP
     /// <summary>Loads the model, which checks each feature, bin and shift.</summary>
     public override void Check(LocalRound round) => trainer.Load(round.Received.Span);
 
+    /// <summary>Loads the held-out rows for the first round that learns from them.</summary>
+    /// <remarks>
+    /// Two updates for the same model can be subtracted, which gives the sums of the held-out rows. So these must reach the floor, too.
+    /// </remarks>
+    public override async Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken)
+    {
+        if (round.Terms.WithHeldOut && _withHeldOut is null)
+        {
+            _withHeldOut = await DeviceScores.HeldRowsAsync(local.Context, cancellationToken) is { } held
+                ? [local.Rows, held]
+                : [local.Rows];
+        }
+    }
+
     /// <inheritdoc/>
     public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) =>
-        trainer.Sum(local.Rows, round.Change.Values, cancellationToken);
+        trainer.Sum(round.Terms.WithHeldOut && _withHeldOut is { } all ? all : [local.Rows], round.Change.Values, cancellationToken);
 }

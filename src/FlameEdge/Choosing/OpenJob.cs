@@ -26,12 +26,17 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
     /// <summary>The job, marked as open.</summary>
     public JobSpec Job => Made with { Origin = this };
 
-    /// <summary>Makes the job. Trees end when they stop improving.</summary>
+    /// <summary>Makes the job. When trees stop improving, they end by also learning from the held-out rows.</summary>
     /// <param name="categories">The columns of texts that the program names; null to choose them.</param>
     /// <exception cref="TopologyException">The job is invalid.</exception>
     public static OpenJob Of(CsvJob plan, string? encoding = null, IEnumerable<string>? categories = null)
     {
-        plan = plan with { EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null, Categories = [.. categories ?? []] };
+        plan = plan with
+        {
+            EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null,
+            LearnsHeldOut = true,
+            Categories = [.. categories ?? []],
+        };
         return new(plan, plan.Read(encoding)) { ChoosesCategories = categories is null };
     }
 
@@ -61,6 +66,11 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
     /// <summary>The job with a choice.</summary>
     public JobSpec With(JobSpec job, TableChoice choice)
     {
+        if (job.Rounds.WithHeldOut == Made.Rounds.WithHeldOut && !HasOpenScoring(job))
+        {
+            job = job with { Rounds = job.Rounds with { WithHeldOut = 0 } };
+        }
+
         if (choice.Categories.Count > 0)
         {
             job = job with
@@ -92,10 +102,17 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
         [
             With(job, new(categories, LacksClasses: false)),
             With(job, new(categories, LacksClasses: true)),
-            .. Formerly(job),
+            .. Formerly(job, Plan with { LearnsHeldOut = false }),
+            .. Formerly(job, Former),
         ];
         return Array.Find(jobs, one => JobFingerprint.Of(Expansion.Expand(one)) == run.Fingerprint) ?? jobs[0];
     }
+
+    // A program that chooses the scored rows or the number of rounds gets just these.
+    private bool HasOpenScoring(JobSpec job) =>
+        job is { Evaluation: null, Model.IsTrees: true }
+        && (job.Rounds.Count, job.Model.Trees) == (Made.Rounds.Count, Made.Model?.Trees)
+        && job.Datasets.Values.All(one => one.HoldOut == Made.Datasets.Values.First().HoldOut);
 
     private bool HasOpenTraining(JobSpec job) =>
         ChoosesTraining
@@ -105,8 +122,8 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
         && ReferenceEquals(job.Model, Made.Model)
         && (job.Rounds.Count, job.Rounds.EarlyStop) == (Made.Rounds.Count, Made.Rounds.EarlyStop);
 
-    private JobSpec[] Formerly(JobSpec job) =>
-        Former?.Read() is { } former
+    private JobSpec[] Formerly(JobSpec job, CsvJob? plan) =>
+        plan?.Read() is { } former
             ?
             [
                 job with

@@ -21,6 +21,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>Adam's learning rate for a network of many layers.</summary>
     public const string DeepLearningRate = "0.002";
 
+    // The last rounds of trees, which also learn from the held-out rows. The model gets as many trees more.
+    private const int LastRounds = 50;
+
     // With one step a round, a network needs many rounds, and its score rises unevenly.
     private const int SteppedRounds = 200;
     private const int SteppedEarlyStop = 20;
@@ -42,6 +45,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     /// <summary>The rounds without a gain after which the run ends; null to run all rounds.</summary>
     public int? EarlyStop { get; init; }
+
+    /// <summary>True if trees with an early stop end by also learning from the held-out rows, unless their number is given.</summary>
+    public bool LearnsHeldOut { get; init; }
 
     /// <summary>True to learn the label's value, false to learn classes.</summary>
     public bool PredictsNumbers { get; init; }
@@ -126,6 +132,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     private SpecPosition Position => new(Origin);
 
+    private bool HasLastRounds => LearnsHeldOut && Model is { IsTrees: true, Trees: null };
+
     // Adam moves each weight by about the rate, so a step changes an output in proportion to the number of features.
     private string ScaledLearningRate =>
         Math.Clamp(2.0 / (LastLayerInputs ?? UsualFeatures), 0.001, 0.02).ToString("0.###", CultureInfo.InvariantCulture);
@@ -188,6 +196,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
         : Map(
             ("count", Model.IsTrees ? null : Number(TakesSingleSteps ? SteppedRounds : Rounds)),
             (EarlyStopKey.Name, Number(TakesSingleSteps ? SteppedEarlyStop : EarlyStop)),
+            ("withHeldOut", HasLastRounds ? Number(LastRounds) : null),
             ("deadline", HasLongRounds || Model.Kind == "onnx" ? Text("1h") : null)
         );
 
@@ -268,7 +277,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     private SpecMapping ModelNode() =>
         Map(
             ("kind", Text(Model.Kind)),
-            ("trees", Number(Model.Trees)),
+            ("trees", Number(HasLastRounds ? TreeSettings.UsualTrees + LastRounds : Model.Trees)),
             ("depth", Number(Model.Depth)),
             ("hidden", List(Model.Hidden.Select(width => Number(width)))),
             ("activation", Model.Activation == "relu" ? null : Text(Model.Activation)),

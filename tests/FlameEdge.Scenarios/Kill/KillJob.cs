@@ -242,6 +242,24 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
         return this with { Name = name, Text = job.ToJsonString() };
     }
 
+    /// <summary>The same job of trees, scored on held-out rows, from which its last four rounds also learn.</summary>
+    public KillJob WithHeldOut(int earlyStop)
+    {
+        var job = JsonNode.Parse(Text)!.AsObject();
+        var datasets = job["datasets"]!.AsArray();
+        datasets.RemoveAt(datasets.Count - 1);
+        job.Remove("evaluation");
+        foreach (var dataset in datasets)
+        {
+            dataset!["holdOut"] = "20%";
+        }
+
+        job["training"] = new JsonObject { ["learningRate"] = 1 };
+        job["rounds"]!["earlyStop"] = earlyStop;
+        job["rounds"]!["withHeldOut"] = 4;
+        return this with { Text = job.ToJsonString() };
+    }
+
     /// <summary>The same job with a csv file for each dataset, so that the workers have to agree on classes and columns first.</summary>
     /// <param name="folder">Gets the files.</param>
     public KillJob FromFiles(string folder)

@@ -64,6 +64,29 @@ public class ModeKillTests
         await mode.RequireAsync(fleet);
     }
 
+    /// <summary>Trainers' scores come a round late, so an early stop takes one round more than in one process.</summary>
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(40, 0)]
+    [Trait("kill", "short")]
+    public async Task Trees_keep_their_bits_and_scores_when_killed_while_they_learn_from_held_out_rows(int earlyStop, int late)
+    {
+        var job = KillJob.Flat(trainers: 3, rounds: 32).WithTrees("kill-held-out").WithHeldOut(earlyStop);
+        var expected = await Undisturbed.Of(job);
+        var first = expected.Rounds.First(round => round.Samples > expected.Rounds[0].Samples).Round + late;
+        await using var broker = await Mosquitto.StartAsync();
+        await using var fleet = new FleetOfProcesses(job, broker.Port);
+
+        await KillCycle.AtPointsAsync(
+            fleet,
+            [("trainer_1", [$"trained:{first + 1}"]), (KillJob.Aggregator, [$"round-aggregated:{first}", "round-aggregated:3"])]
+        );
+
+        var (last, actual) = (expected.Rounds[^1], fleet.Result.Rounds[^1]);
+        Assert.Equal(first + 3, actual.Round);
+        Assert.Equal((expected.Model, last.BestRound, last.Accuracy), (fleet.Result.Model, actual.BestRound, actual.Accuracy));
+    }
+
     [Fact]
     [Trait("kill", "short")]
     public async Task A_solved_layer_keeps_its_bits_when_a_worker_of_each_tier_is_killed()

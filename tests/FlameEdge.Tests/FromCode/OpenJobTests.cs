@@ -137,6 +137,39 @@ public sealed class OpenJobTests : IDisposable
         Assert.Equal(isUsual, LastRound() == 20);
     }
 
+    [Theory]
+    [InlineData("usual", true)]
+    [InlineData("off", false)]
+    [InlineData("count", false)]
+    [InlineData("stored", false)]
+    public async Task Trees_end_on_all_rows_unless_the_program_or_a_stored_run_decides(string how, bool learnsAll)
+    {
+        var job = FlameEdgeJob.FromRows(Parts(2), "State", new() { Model = new() { Kind = "trees" } });
+        if (how == "stored")
+        {
+            var former = FlameEdgeJob.FromRows(
+                Parts(2),
+                "State",
+                new()
+                {
+                    Model = new() { Kind = "trees", Trees = 195 },
+                }
+            );
+            (await RunAsync(former with { Rounds = former.Rounds with { Count = 8 } })).Dispose();
+        }
+
+        var rounds = how switch
+        {
+            "off" => job.Rounds with { WithHeldOut = 0 },
+            "count" => job.Rounds with { Count = 20 },
+            _ => job.Rounds,
+        };
+        (await RunAsync(job with { Rounds = rounds }, isResume: how == "stored")).Dispose();
+
+        var records = JobResult.Read(Path.Combine(_folder["out"], "result.json")).Rounds;
+        Assert.Equal(learnsAll, records[^1].Samples > records[0].Samples);
+    }
+
     private static IAsyncEnumerable<Part> Parts(int materials) =>
         AsyncEnumerable
             .Range(0, 200)

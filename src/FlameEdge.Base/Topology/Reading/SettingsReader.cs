@@ -124,6 +124,7 @@ internal static class SettingsReader
         {
             Count = fields.Whole("count", 0) ?? basis.Count,
             EarlyStop = EarlyStopKey.Read(fields),
+            WithHeldOut = fields.Whole("withHeldOut", 0) ?? 0,
             Quorum = quorum,
             QuorumShare = share,
             Eager = fields.Flag("eager"),

@@ -19,8 +19,11 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
 
     private readonly SortedSet<int> _held = isAllowed ? [.. Choose(labels.ClassesOfFiles), .. Choose(labels.Ranges)] : [];
 
+    /// <summary>True if any file is held back.</summary>
+    public bool HasFiles => _held.Count > 0;
+
     /// <summary>True if files are held back so that the model learns the whole range of its label.</summary>
-    public bool KeepsRange => _held.Count > 0 && labels.ClassesOfFiles.Count == 0;
+    public bool KeepsRange => HasFiles && labels.ClassesOfFiles.Count == 0;
 
     /// <summary>The doubts about a score on these files.</summary>
     public IReadOnlyList<FileDoubt> Doubts =>

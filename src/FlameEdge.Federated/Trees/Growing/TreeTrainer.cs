@@ -57,7 +57,7 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
     }
 
     /// <inheritdoc/>
-    /// <exception cref="NotSupportedException">Always: trees grow on the aggregator, from <see cref="Sum"/>.</exception>
+    /// <exception cref="NotSupportedException">Always: trees grow on the aggregator, from sums.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
         throw new NotSupportedException("trees grow from the sums of all gateways and cannot be trained on one. Use model: { kind: mlp }");
 
@@ -66,22 +66,31 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
     /// <param name="update">Has the layout <see cref="TreeShape.Sums"/>.</param>
     /// <returns>The rows, one step, and the mean loss of the loaded model.</returns>
     /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
-    public TrainingResult Sum(Dataset rows, Span<float> update, CancellationToken cancellationToken)
+    public TrainingResult Sum(Dataset rows, Span<float> update, CancellationToken cancellationToken) =>
+        Sum([rows], update, cancellationToken);
+
+    /// <summary>Writes the update for the rows of several datasets.</summary>
+    public TrainingResult Sum(ReadOnlySpan<Dataset> datasets, Span<float> update, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(update.Length, new SumPlaces(shape).Length, nameof(update));
-        rows.RequireFit(shape.Features, shape.Outputs, training.PredictsNumbers);
         _sums ??= new(shape);
         _slopes ??= new(shape.Outputs, training);
         _sums.Clear();
         var loss = 0.0;
-        foreach (var block in BlocksOf(rows, cancellationToken))
+        var count = 0;
+        foreach (var rows in datasets)
         {
-            loss += _slopes.Compute(block, rows);
-            _sums.Add(Model, block, _slopes);
+            rows.RequireFit(shape.Features, shape.Outputs, training.PredictsNumbers);
+            count += rows.Count;
+            foreach (var block in BlocksOf(rows, cancellationToken))
+            {
+                loss += _slopes.Compute(block, rows);
+                _sums.Add(Model, block, _slopes);
+            }
         }
 
-        _sums.Write(Math.Max(rows.Count, 1), update);
-        return rows.Count == 0 ? new(0, 0, 0) : new(rows.Count, 1, loss / rows.Count);
+        _sums.Write(Math.Max(count, 1), update);
+        return count == 0 ? new(0, 0, 0) : new(count, 1, loss / count);
     }
 
     /// <inheritdoc/>
