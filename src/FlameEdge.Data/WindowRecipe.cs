@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics;
 using System.Numerics.Tensors;
 using FlameEdge.Models;
@@ -23,6 +24,9 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
 
     /// <summary>The samples of a window that stay as they are; 0 if features are computed from them.</summary>
     public int RawSamples { get; private init; }
+
+    /// <summary>One of <see cref="SpectrumBins.Kinds"/> if a window holds the bins of a spectrum; null if it holds samples.</summary>
+    public string? Bins { get; init; }
 
     /// <summary>The number of values for one field.</summary>
     public int Count { get; private init; } =
@@ -74,6 +78,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         var values = Features.SelectMany(feature =>
             feature switch
             {
+                "spectrum" when Bins is not null => SpectrumBins.PowerOfBands(samples, Bins).Select(static power => Math.Log10(Least + power)),
                 "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
                 "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
                 _ => [shape.Value(feature)],
@@ -83,25 +88,25 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     }
 
     private static double[] Present(double[] samples) =>
-        Array.Exists(samples, double.IsNaN) ? Array.FindAll(samples, static sample => !double.IsNaN(sample)) : samples;
+        HasGaps(samples) ? Array.FindAll(samples, static sample => !double.IsNaN(sample)) : samples;
 
     // A spectrum needs every sample. Gaps are filled with the mean, which adds no energy.
     private static double[] Filled(double[] samples, double mean) =>
-        Array.ConvertAll(samples, sample => double.IsNaN(sample) ? mean : sample);
+        HasGaps(samples) ? Array.ConvertAll(samples, sample => double.IsNaN(sample) ? mean : sample) : samples;
+
+    private static bool HasGaps(double[] samples) => TensorPrimitives.IsNaNAny<double>(samples);
 
     private static double[] Envelope(double[] samples, double mean)
     {
         var distances = Array.ConvertAll(samples, sample => Math.Abs(sample - mean));
-        return Array.Exists(distances, double.IsNaN) ? Filled(distances, MeanOf(distances)) : distances;
+        return HasGaps(distances) ? Filled(distances, MeanOf(distances)) : distances;
     }
 
     // Uses the newest samples whose count is a power of two. Their mean is removed, because it would leak into the lowest band.
     private static IEnumerable<double> Energies(double[] samples, IReadOnlyList<double> limits, double rateHz)
     {
         var length = 1 << BitOperations.Log2((uint)samples.Length);
-        var newest = samples.AsSpan(samples.Length - length).ToArray();
-        TensorPrimitives.Subtract(newest, PortableSums.Sum<double>(newest) / length, newest);
-        var power = Fourier.Power(newest);
+        var power = PowerOf(samples.AsSpan(samples.Length - length));
         var binHz = rateHz / length;
         for (var band = 0; band + 1 < limits.Count; band++)
         {
@@ -115,6 +120,16 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         }
     }
 
+    private static double[] PowerOf(ReadOnlySpan<double> samples)
+    {
+        var room = ArrayPool<double>.Shared.Rent(samples.Length);
+        var centred = room.AsSpan(0, samples.Length);
+        TensorPrimitives.Subtract(samples, PortableSums.Sum(samples) / samples.Length, centred);
+        var power = Fourier.Power(centred);
+        ArrayPool<double>.Shared.Return(room);
+        return power;
+    }
+
     private sealed class Shape
     {
         private readonly double[] _samples;
@@ -124,12 +139,13 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         {
             _samples = samples;
             Mean = PortableSums.Sum<double>(samples) / samples.Length;
+            var (mean, squares) = (Mean, 0.0);
             foreach (var sample in samples)
             {
-                _variance += (sample - Mean) * (sample - Mean);
+                squares += (sample - mean) * (sample - mean);
             }
 
-            _variance /= samples.Length;
+            _variance = squares / samples.Length;
         }
 
         public double Mean { get; }

@@ -305,6 +305,9 @@ internal sealed record LiveModel
     /// <summary>The dataset's <c>window</c>.</summary>
     public LiveWindowLength? Window { get; init; }
 
+    /// <summary>The dataset's <c>rateHz</c>. Missing without one.</summary>
+    public double? RateHz { get; init; }
+
     /// <summary>The dataset's <c>features</c>.</summary>
     public IReadOnlyList<string>? Features { get; init; }
 

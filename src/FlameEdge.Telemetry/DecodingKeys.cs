@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
@@ -46,13 +47,39 @@ internal static class DecodingKeys
             );
             yield return ($"{key}.type", one.Type != "float" || (width ?? registers) is null or 32 or 64, "a float has 32 or 64 bits");
             yield return ($"{key}.missing", one.Missing.Count <= MaxMissing, $"name at most {MaxMissing} numbers");
+            yield return (
+                $"{key}.samples",
+                one.Samples is null
+                    ? one is { Axes: null, Axis: null }
+                    : one is { From.Count: <= 1, Bits: [], Type: "unsigned" } && settings.Fields.Contains(field) && !settings.Topics.ContainsKey(field),
+                "'axes' and 'axis' need it. It is for one of the 'fields' on the filter's topics, without 'bits', 'type' and registers"
+            );
+            yield return (
+                $"{key}.axis",
+                one.Axis is { } axis ? axis < (one.Axes ?? 1) : one.Axes is null or 1,
+                "name the field's place among the 'axes'; the first is 0"
+            );
         }
+
+        yield return (
+            "decode",
+            !SampleBytes.AreWholeMessages(settings) || HasOnlyBytes(settings),
+            $"a message of bytes has no other values. Read each field from \"{SampleBytes.Whole}\" or from a topic of its own, "
+                + "and remove the keys that name a field of the message, such as 'timeField'"
+        );
     }
+
+    private static bool HasOnlyBytes(TelemetrySettings settings) =>
+        settings is { TimeField: null, ClassField: null, DeviceFields: [], ReadingsIn: null, QualityField: null }
+        && settings.ReadFields.All(field =>
+            settings.Topics.ContainsKey(field) || SampleBytes.IsOfWholeMessage(settings.Decode?.GetValueOrDefault(field))
+        );
 
     private static TelemetryDecoding DecodingOf(FieldValue value)
     {
         var usual = new TelemetryDecoding();
-        if (value.Mapping(["from", "hex", "bits", "type", "missing", "scale", "offset"], $"a mapping such as {Example}") is not { } fields)
+        string[] keys = ["from", "samples", "axes", "axis", "hex", "bits", "type", "missing", "scale", "offset"];
+        if (value.Mapping(keys, $"a mapping such as {Example}") is not { } fields)
         {
             return usual;
         }
@@ -61,6 +88,9 @@ internal static class DecodingKeys
         return new()
         {
             From = [.. TelemetryKeys.OneOrList(fields.Value("from")).Select(static path => path.Quoted()).OfType<string>()],
+            Samples = fields.Value("samples")?.OneOf(SampleBytes.Types),
+            Axes = fields.Whole("axes", 1, TelemetryChecks.MaximumFields),
+            Axis = fields.Whole("axis", 0, TelemetryChecks.MaximumFields - 1),
             Hex = fields.Given("hex")?.Flag() ?? false,
             Bits = [.. bits.Select(static bit => bit.Whole(0, MaxBits - 1)).OfType<int>()],
             Type = fields.Given("type")?.OneOf(["unsigned", "signed", "float"]) ?? usual.Type,

@@ -8,7 +8,8 @@ namespace FlameEdge.Telemetry;
 /// <summary>Finds a field in a JSON message, such as <c>vibration.x</c>. Keys and names may hold dots themselves.</summary>
 /// <remarks>
 /// In a list, a level is an index (<c>current.0</c>) or an item's name (<c>values.Oven.Temp.v</c>, <c>values.id=7.v</c>). If several items
-/// have the same name, the last one is used. The level <c>*</c> takes a sample from every item (<c>samples.*.x</c>).
+/// have the same name, the last one is used. The level <c>*</c> takes a sample from every item (<c>samples.*.x</c>), also in an object
+/// with <see cref="NumberedKeys"/>.
 /// </remarks>
 internal sealed class JsonPath
 {
@@ -48,7 +49,8 @@ internal sealed class JsonPath
 
     /// <summary>The value in one item of a list of samples; null if the item lacks it.</summary>
     /// <param name="start">The list's <see cref="JsonHit.SamplePathStart"/>.</param>
-    public JsonHit? InSample(JsonElement item, int start) => Below(item, start, isItem: true)?.Unwrapped;
+    public JsonHit? InSample(JsonElement item, int start) =>
+        item.ValueKind == JsonValueKind.Undefined ? null : Below(item, start, isItem: true)?.Unwrapped;
 
     // Most paths are one key. A top-level key with dots takes precedence over a path through several objects.
     private bool IsKeyOf(JsonElement root, out JsonElement value)
@@ -62,7 +64,8 @@ internal sealed class JsonPath
         {
             _ when at > Text.Length => new JsonHit(element),
             JsonValueKind.Object => (_ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem))
-                ?? InValue(element, at),
+                ?? InValue(element, at)
+                ?? InEvery(element, at),
             JsonValueKind.String when JsonItem.Opened(element) is { ValueKind: JsonValueKind.Array } list => ByPlace(list, at),
             JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at) ?? InEvery(element, at),
             _ => null,
@@ -147,7 +150,7 @@ internal sealed class JsonPath
             return null;
         }
 
-        foreach (var item in list.EnumerateArray())
+        foreach (var item in NumberedKeys.ItemsOf(list))
         {
             if (InSample(item, end + 1) is not null)
             {

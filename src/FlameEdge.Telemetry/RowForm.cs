@@ -29,7 +29,7 @@ internal sealed record RowForm(string[] Values, string Sampling)
     public static RowForm Of(TelemetrySettings settings) =>
         new(
             WindowFeatures.ColumnsOf(settings),
-            FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}{settings.Media?.Key}")
+            FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}{settings.Media?.Key}{settings.Bins}")
         )
         {
             Samples = settings.RawSamples,

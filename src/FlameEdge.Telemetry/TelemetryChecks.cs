@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -28,6 +29,7 @@ internal static class TelemetryChecks
             .Concat(Devices(settings))
             .Concat(MediaChecks.Of(settings))
             .Concat(DecodingKeys.Checks(settings))
+            .Concat(BurstKeys.Checks(settings))
             .Concat(ReportKeys.Checks(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {

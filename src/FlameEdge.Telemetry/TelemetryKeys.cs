@@ -1,4 +1,6 @@
+using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -53,6 +55,8 @@ internal static class TelemetryKeys
             ReadingsIn = fields.Value("readingsIn")?.Quoted(),
             QualityField = fields.Value("qualityField")?.Quoted(),
             Decode = DecodingKeys.Read(fields.Value("decode")),
+            Burst = BurstKeys.Read(fields.Value("burst")),
+            Bins = fields.Value("bins")?.OneOf(SpectrumBins.Kinds),
             Window = WindowOf(fields.Given("window")),
             Size = fields.Value("size") is { } size
                 ? [.. OneOrList(size).Select(static side => side.Whole(1, MediaChecks.MaxSide) ?? 1)]

@@ -152,9 +152,23 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? QualityField { get; set; }
 
-    /// <summary>How fields and states are made of registers or hexadecimal text, by their names.</summary>
+    /// <summary>How fields and states are made of registers, hexadecimal text or packed samples, by their names.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Dictionary<string, TelemetryDecoding>? Decode { get; set; }
+
+    /// <summary>
+    /// Makes one window of each burst, also if it comes in several messages. Samples beyond the window are not used, and a burst that is
+    /// too short or lacks a part is dropped.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TelemetryBurst? Burst { get; set; }
+
+    /// <summary>
+    /// For sensors that send a spectrum in place of samples, what a bin holds: <c>amplitude</c>, <c>power</c> or <c>decibel</c>. The bins
+    /// reach from 0 Hz to half of <c>rateHz</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Bins { get; set; }
 
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();
@@ -283,6 +297,9 @@ public sealed class TelemetrySettings
 
     /// <summary>The samples of each field in a row; 0 if a row holds features.</summary>
     internal int RawSamples => IsRaw ? WindowBuffer.LengthsOf(this).Samples : 0;
+
+    /// <summary>How messages become one window each; null if windows may span messages. A spectrum is always whole.</summary>
+    internal TelemetryBurst? UsedBurst => Burst ?? (Bins is null ? null : new());
 
     /// <summary>True if readings bring their own time.</summary>
     internal bool HasTimes => TimeField is not null || Format is "influx" or "sparkplug";

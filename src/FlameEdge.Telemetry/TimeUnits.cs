@@ -9,9 +9,11 @@ namespace FlameEdge.Telemetry;
 /// </remarks>
 internal sealed class TimeUnits(TelemetrySettings settings)
 {
-    // As seconds, the years 1998 to 2052. Clocks that were never set often start in 2000.
+    /// <summary>Larger numbers are no seconds since 1970. This is the year 2052.</summary>
+    public const double MaxSeconds = 2.6e9;
+
+    // The year 1998. Clocks that were never set often start in 2000.
     private const double LeastSeconds = 9e8;
-    private const double MaxSeconds = 2.6e9;
 
     // In the next larger unit, these would be times after the year 5000.
     private const double LeastMicroseconds = 1e14;

@@ -17,7 +17,7 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     public long GapCount { get; private set; }
 
     /// <summary>The number of samples that follow the window returned last.</summary>
-    public int Later => _fields[0].Count - _lengths.Samples;
+    public int Later => Math.Max(0, Count - _lengths.Samples);
 
     /// <summary>Samples of the open window.</summary>
     public int Count => _fields[0].Count;
@@ -31,9 +31,9 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
             ? FormattableString.Invariant($"{settings.Window.Seconds}s")
             : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
 
-    /// <summary>The window for a data description; null for windows by time, and for pictures.</summary>
+    /// <summary>The window for a data description; null for windows by time, for pictures, and for the bins of a spectrum.</summary>
     public static DescribedWindow? Described(TelemetrySettings settings) =>
-        IsByTime(settings) || settings.Media is PictureRows
+        IsByTime(settings) || settings.Media is PictureRows || settings.Bins is not null
             ? null
             : new(LengthsOf(settings).Samples, settings.RateHz) { Features = settings.IsRaw ? [WindowSpec.Raw] : null };
 
@@ -61,6 +61,13 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
         }
 
         _expectedSeconds = message.TimeSeconds is { } time && settings.RateHz is { } rate ? time + (message.Count / rate) : null;
+
+        // A burst is its own window. A copy would keep its size in memory for each device.
+        if (Count == 0 && message.Count == _lengths.Samples && _lengths.Step == _lengths.Samples)
+        {
+            return [message.Fields];
+        }
+
         for (var field = 0; field < _fields.Length; field++)
         {
             _fields[field].AddRange(message.Fields[field]);

@@ -35,7 +35,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         early.ReadMonitor();
         options = options with { States = early.Telemetry["states"] is null ? null : early.ReadDataset().States };
         var hasWindows = false;
-        if (agent is not null || !JsonNode.DeepEquals(early.Telemetry["fields"], new JsonArray("?")))
+        var hasFields = agent is not null || !JsonNode.DeepEquals(early.Telemetry["fields"], new JsonArray("?"));
+        if (hasFields)
         {
             (options, hasWindows) = WithColumns(options, Playable(early.ReadDataset()));
         }
@@ -44,11 +45,15 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         try
         {
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
-            var settings = agent is not null ? early : WithStates(Assumed(name, FieldsOf(rows), isFast), rows).With(request.Changes);
+            var signal = isFast && !hasWindows ? RecordedBursts.SignalOf(rows) : null;
+            var beside = signal is null || hasFields ? [] : LeaveOutBeside(signal, rows);
+            var settings = agent is not null ? early : WithSignal(WithStates(Assumed(name, FieldsOf(rows), isFast), rows), signal).With(request.Changes);
             var monitor = settings.ReadMonitor(settings.ReadDataset());
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
-            var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices)
+            var dataset = Playable(settings.ReadDataset());
+            var plan = new ReplayPlan(dataset, monitor, devices)
             {
+                HasBursts = dataset.Window is { Samples: { } length, Step: null } && length > 1 && length <= signal?.Samples,
                 HasWindows = hasWindows,
                 Zone = options.Zone ?? TimeZoneInfo.Utc,
             };
@@ -60,6 +65,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             List<string> notes =
             [
                 .. RecordingRemarks.Of(rows, options),
+                .. beside,
                 .. FixedRules.StatesOf(monitor).Select(static rule => $"There is an alarm when {rule.Text}."),
             ];
             if (monitor.Model is { } model)
@@ -106,6 +112,28 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
                 ["alarm"] = new JsonObject { ["acceptAfter"] = DatasetList.AcceptAfter },
             }
         );
+    }
+
+    // All fields of a dataset get the same features, so watch gives the single values beside a signal a dataset of their own.
+    private static string[] LeaveOutBeside(RawSignal signal, RecordedRows rows)
+    {
+        var others = rows.Fields.Except(signal.Fields).ToList();
+        rows.Keep(signal.Fields);
+        return others is [var first, ..]
+            ? [$"Beside the bursts, these columns are left out: {RecordingRemarks.ListOf(others)}. Play them with --set 'fields=[\"{first}\"]'."]
+            : [];
+    }
+
+    private static ReplaySettings WithSignal(ReplaySettings assumed, RawSignal? signal)
+    {
+        if (signal is null)
+        {
+            return assumed;
+        }
+
+        // The rows have times, so with a rate the pause after a short burst would end its window.
+        var draft = new DatasetDraft(assumed.Telemetry) { Signal = signal }.With(SignalSettings.Window(signal));
+        return assumed with { Telemetry = (draft.Settings.Window.Samples > signal.Samples ? draft : SignalSettings.WithRate(draft)).ToJson() };
     }
 
     private static ReplaySettings WithStates(ReplaySettings assumed, RecordedRows rows)

@@ -112,6 +112,9 @@ internal sealed record MonitorRules
     /// <summary>Samples and rate of the dataset's windows; null for windows by time.</summary>
     public DescribedWindow? Sampling { get; init; }
 
+    /// <summary>The dataset's samples a second; null if it names none.</summary>
+    public double? RateHz { get; init; }
+
     /// <summary>The dataset's features, as its settings name them.</summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
@@ -176,6 +179,7 @@ internal sealed record MonitorRules
             Classes = dataset.Classes,
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
+            RateHz = dataset.RateHz,
             Sampling = WindowBuffer.Described(dataset),
             Window = new()
             {
@@ -216,7 +220,7 @@ internal sealed record MonitorRules
     }
 
     /// <summary>A value's name in texts for people. A band is in hertz if the dataset has a rate.</summary>
-    public string ShownName(string value) => Captions.NameOf(WindowNames.InHertz(value, Sampling?.RateHz));
+    public string ShownName(string value) => Captions.NameOf(WindowNames.InHertz(value, RateHz));
 
     /// <summary>Joins a window's features and measured labels into one array.</summary>
     /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>

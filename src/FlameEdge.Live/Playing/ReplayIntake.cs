@@ -15,6 +15,7 @@ internal sealed class ReplayIntake
     private readonly DeviceReadings _readings;
     private readonly MessageSigns _signs;
     private readonly TelemetryDevice[] _devices;
+    private readonly BurstRows[] _bursts;
 
     /// <param name="monitor">Takes the windows.</param>
     /// <param name="report">Receives the lines that an agent would log.</param>
@@ -28,10 +29,11 @@ internal sealed class ReplayIntake
         _readings = new(plan.Dataset, fields, _rows, _drops, new());
         _signs = new(plan.Dataset);
         _devices = [.. plan.Devices.Select(_readings.Create)];
+        _bursts = plan.HasBursts ? [.. plan.Devices.Select(_ => new BurstRows(plan.Dataset))] : [];
     }
 
     /// <summary>The number of windows that were discarded at a gap in the times.</summary>
-    public long Gaps => _readings.Gaps;
+    public long Gaps => _readings.Gaps + _bursts.Sum(static burst => burst.Incomplete);
 
     /// <summary>The fields that had failed reads, each with their number.</summary>
     public IEnumerable<(string Field, long Count)> FailedReads =>
@@ -44,6 +46,7 @@ internal sealed class ReplayIntake
     {
         var device = _devices[row.Device];
         var before = _monitor.Windows;
+        var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
         for (var state = 0; state < row.States.Length; state++)
         {
             _monitor.NoteState(device.Name, state, row.States[state], isNews: true);
@@ -53,10 +56,8 @@ internal sealed class ReplayIntake
         {
             TakeWindow(device.Name, row.Values);
         }
-        else if (!_plan.Dataset.HasOnlyStates)
+        else if (!_plan.Dataset.HasOnlyStates && SamplesOf(row, seconds) is { } samples)
         {
-            var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
-            var samples = new TelemetrySamples(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
             _readings.Check(device, samples, seconds);
             _monitor.NoteMessage(device.Name, _signs.Of(samples));
             _readings.Take(device, new TimedReading(samples, device.Name, seconds));
@@ -65,6 +66,11 @@ internal sealed class ReplayIntake
 
         return (int)(_monitor.Windows - before);
     }
+
+    private TelemetrySamples? SamplesOf(RecordedRow row, double seconds) =>
+        _plan.HasBursts
+            ? _bursts[row.Device].Add(seconds, row.Values)
+            : new(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
 
     private void TakeWindow(string device, double[] values)
     {

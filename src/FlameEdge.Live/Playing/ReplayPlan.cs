@@ -12,6 +12,9 @@ internal sealed record ReplayPlan(TelemetrySettings Dataset, MonitorSettings Mon
     /// <summary>True if each row is a finished window, with the values that <see cref="WindowFeatures.NamesOf"/> names.</summary>
     public bool HasWindows { get; init; }
 
+    /// <summary>True if the rows come in bursts, each of which fills a window.</summary>
+    public bool HasBursts { get; init; }
+
     /// <summary>The time zone in which days and weeks repeat.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 }

@@ -44,6 +44,7 @@ internal sealed class MonitorModel
             Fields = terms.Fields,
             States = terms.States.Count > 0 ? terms.States : null,
             Window = terms.Window,
+            RateHz = terms.RateHz,
             Features = terms.Features,
         };
         if (terms.Model is { } named && LearnedModelName.Read(named) is { } job && host.Models is { } models)

@@ -173,6 +173,8 @@ internal sealed class TelemetryIntake
     {
         _places.Expire(Clock.Now);
         Changes += IsHolding ? 1 : 0;
+        _reader.Bursts?.Begin(Clock.Now);
+        CountLostBursts();
         try
         {
             _messages.Release(isEnding ? double.PositiveInfinity : Clock.Now);
@@ -278,10 +280,12 @@ internal sealed class TelemetryIntake
         }
 
         var faults = _faults.Reset();
+        _reader.Bursts?.Begin(message.Arrival);
         var samples = route.IsShared ? _media?.Read(message.Topic, content, faults) ?? _reader.Read(message.Topic, payload, faults) : [];
         message = message with { HoldsValues = faults.HoldsValues || (_settings.OnlyChanges && !faults.HasAny) };
         var hasStates = _states.Take(message, route, payload, faults, isNews: true);
-        var isUsed = hasStates || samples.Count > 0;
+        var isUsed = hasStates || samples.Count > 0 || _reader.Bursts?.Taken is not null;
+        CountLostBursts();
         Health.Recent.Use(hasStates && samples.Count == 0 ? 1 : 0);
         var unreadable = default(FieldSigns);
         foreach (var field in route.Own)
@@ -409,6 +413,14 @@ internal sealed class TelemetryIntake
                 $"'{name}' holds three values on {topic}, which count as samples taken one after the other. "
                     + $"If they are phases or axes of one moment, name '{name}.0', '{name}.1' and '{name}.2' in 'fields'"
             );
+        }
+    }
+
+    private void CountLostBursts()
+    {
+        if (_reader.Bursts?.Lost is (var count, { } why))
+        {
+            Lose(DropReason.IncompleteBurst, string.Empty, why, count);
         }
     }
 

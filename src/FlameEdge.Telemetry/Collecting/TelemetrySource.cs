@@ -83,7 +83,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             {
                 { IsMedia: true } => FeedKind.Media,
                 { States.Count: > 0 } => FeedKind.Readings,
-                { RateHz: >= BurstHz } or { IsRaw: true } => FeedKind.Bursts,
+                { RateHz: >= BurstHz } or { IsRaw: true } or { Burst: not null } => FeedKind.Bursts,
                 _ => settings.Features.Contains(RawFeatures.Spectrum) ? FeedKind.Bursts : FeedKind.Readings,
             }
         );

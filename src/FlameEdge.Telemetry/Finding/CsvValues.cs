@@ -6,15 +6,15 @@ internal static class CsvValues
     /// <summary>Parses a message; null if the text is not CSV, or if most cells are not values.</summary>
     public static SeenMessage? Of(string text)
     {
-        if (text.TrimStart('-').Split(',') is [{ Length: > 0 } whole, { Length: > 0 } part] && (whole + part).All(char.IsAsciiDigit))
+        if (text.TrimStart('-').Split(',', 3) is [{ Length: > 0 } whole, { Length: > 0 } part] && (whole + part).All(char.IsAsciiDigit))
         {
             return new("a decimal comma, or two values without names", []);
         }
 
         var separator = ";\t".FirstOrDefault(mark => text.Contains(mark, StringComparison.Ordinal), ',');
-        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Take(SeenValue.MaxCount)
-            .Select(line => Array.ConvertAll(line.Split(separator), static cell => cell.Trim(' ', '"')))
+        var all = text.Split('\n', WindowChecks.MaximumSamples + 2, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var lines = all.Take(SeenValue.MaxCount)
+            .Select(line => Array.ConvertAll(line.Split(separator, TelemetryChecks.MaximumFields + 1), static cell => cell.Trim(' ', '"')))
             .ToList();
         if (lines is not [{ Length: <= TelemetryChecks.MaximumFields } first, ..] || lines.Exists(line => line.Length != first.Length))
         {
@@ -28,7 +28,7 @@ internal static class CsvValues
             && first.Distinct(StringComparer.Ordinal).Count() == first.Length;
         var names = hasHead ? first : NamesOf(first);
         var readings = lines.Skip(hasHead ? 1 : 0).Select(line => names.Zip(line, SeenValue.Of).ToList()).ToList();
-        return 2 * lines[^1].Count(IsValue) >= first.Length ? new("csv", readings) : null;
+        return 2 * lines[^1].Count(IsValue) >= first.Length ? new("csv", readings) { FewestReadings = all.Length - (hasHead ? 1 : 0) } : null;
     }
 
     private static bool IsValue(string cell) => ReadingValue.TimeOf(cell) is not null;

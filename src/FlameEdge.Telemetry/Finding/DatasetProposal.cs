@@ -1,5 +1,8 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Finding.Describing;
+using FlameEdge.Telemetry.Finding.Signals;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -21,7 +24,7 @@ internal sealed class DatasetProposal
     public DatasetProposal(List<SurveyedTopic> topics, SurveyContext context, bool isOlder = false)
     {
         topics = isOlder ? topics : DeclaredFaults.AddTo(topics, context.Descriptions);
-        var sources = new SensorSources(topics, context.Descriptions);
+        var sources = new SensorSources(topics, context.Descriptions, context.Seconds);
         _context = context;
         _read = new(topics, sources.Unwanted, context);
         _list = _read.List;
@@ -37,7 +40,9 @@ internal sealed class DatasetProposal
         context.Existing.ToList().ForEach(describer.Note);
         Describe(describer);
         Described = existing.Describe(describer);
-        Doubts = [.. unused.Notes.Concat(context.Descriptions.Doubts).Concat(sources.Doubts).Distinct(StringComparer.Ordinal)];
+        var packed = sources.Packed.Where(one => !IsUnpacked(one.Topic, one.Field)).DistinctBy(static one => one.Field);
+        var doubts = packed.Select(static one => one.Advice).Concat(unused.Notes).Concat(context.Descriptions.Doubts).Concat(sources.Doubts);
+        Doubts = [.. doubts.Distinct(StringComparer.Ordinal)];
     }
 
     /// <summary>The new datasets.</summary>
@@ -58,6 +63,12 @@ internal sealed class DatasetProposal
     public IEnumerable<LeftOut> LeftOut => _read.LeftOut.Distinct();
 
     private static bool IsIn(HashSet<string> topics, SensorSource source) => source.Topics.Exists(topic => topics.Contains(topic.Name));
+
+    private bool IsUnpacked(string topic, string field) =>
+        _context.Existing.Any(settings =>
+            TopicFilter.Matches(settings.Filter, topic)
+            && settings.Fields.Exists(name => SampleBytes.Of(settings, name) is not null && FieldDecoder.PathOf(settings, name) == field)
+        );
 
     private void Describe(DatasetDescriber describer)
     {
@@ -131,7 +142,7 @@ internal sealed class DatasetProposal
             _ when IsIn(_read.Measured, source) || source is { Fields: [], States: [_, ..] } => source.Others.Where(static other =>
                 other.Why != FieldKinds.Text
             ),
-            { Fields: [] } when source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread) is { } unread =>
+            { Fields: [] } when source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread or PackedSamples.Unread) is { } unread =>
             [
                 unread with
                 {
@@ -156,7 +167,7 @@ internal sealed class DatasetProposal
             var taken = _list.All[count..].SelectMany(static dataset => new DatasetDraft(dataset.Telemetry).Settings.Fields);
             if (draft.Settings.Fields.Except(taken).ToList() is [_, ..] names)
             {
-                var wished = before > count ? $"{_list.All[count].Name}-values" : null;
+                var wished = before > count ? $"{_list.All[count].Name}-{(draft.Signal is null ? "values" : RawFeatures.Spectrum)}" : null;
                 why = _list.WhyFull ?? AddReadable(draft.WithFields(names).With(("name", wished)), fields);
                 fields.AddRange(_list.All.Count > before ? [] : names.Select(name => new LeftOut(name, why)));
             }

@@ -18,6 +18,7 @@ internal sealed class DatasetTrial
     private readonly PayloadReader _reader;
     private readonly DeviceNames _devices;
     private readonly List<string> _states;
+    private readonly Dictionary<TopicTrial, (string Device, SurveyedMessage Message)> _parts = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Reads the messages of all topics that the settings name.</summary>
     public DatasetTrial(TelemetrySettings settings, IEnumerable<SurveyedTopic> topics)
@@ -38,10 +39,16 @@ internal sealed class DatasetTrial
         var failures = Math.Clamp(FailuresOfAll / (matching.Count + 1), MinFailures, MaxFailures);
         foreach (var ((trial, route), message, at) in isOrdered ? messages.OrderBy(static one => one.message.Number) : messages)
         {
-            if (isPatient || at < failures || trial.Readings.Count > 0)
+            if (isPatient || at < failures || trial.Fields.Count > 0)
             {
                 Read(trial, route, message);
             }
+        }
+
+        // A topic is read although none of its kept messages has completed a burst.
+        foreach (var (trial, part) in _parts.Where(static one => one.Key.Readings.Count == 0))
+        {
+            trial.Readings.Add((part.Device, part.Message, null, settings.Window.Samples ?? 1));
         }
 
         Topics = [.. matching.Select(static topic => topic.Trial).Where(static trial => trial.Readings.Count > 0)];
@@ -55,7 +62,8 @@ internal sealed class DatasetTrial
 
     private void Read(TopicTrial trial, TopicRoute route, SurveyedMessage message)
     {
-        var topic = trial.Topic.Name;
+        var topic = message.Topic ?? trial.Topic.Name;
+        _reader.Bursts?.Begin(message.Seconds);
         foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, _faults) is not (null or double.NaN)))
         {
             trial.HasNumbers = true;
@@ -71,6 +79,13 @@ internal sealed class DatasetTrial
             {
                 trial.Readings.Add((samples.Device ?? _devices.Of(topic), message, samples.TimeSeconds, samples.Count));
             }
+        }
+
+        if (_reader.Bursts?.Taken is var (device, part))
+        {
+            trial.HasNumbers = true;
+            trial.Fields.UnionWith(_reader.Fields.Where((_, at) => part.Values[at] is not null));
+            _parts[trial] = (device, message);
         }
 
         ReadStates(trial, route, message);

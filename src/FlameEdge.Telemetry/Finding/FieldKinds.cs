@@ -1,4 +1,5 @@
 using FlameEdge.Telemetry.Finding.Describing;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -57,6 +58,8 @@ internal static class FieldKinds
     private static readonly string[] s_radioParts = ["txinfo", "rxinfo", "spreading", "linkquality"];
     private static readonly HashSet<string> s_uptime = Words.Set("uptime heap millis boot boots elapsed");
     private static readonly HashSet<string> s_times = Words.Set("t ts time timestamp stamp date datetime epoch at seen updated utc");
+    private static readonly HashSet<string> s_moments = Words.Set("received sent created recorded measured captured published arrived");
+    private static readonly HashSet<string> s_frames = Words.Set("original frame packet payload bytes buffer");
     private static readonly HashSet<string> s_clocks = Words.Set("ts time timestamp date datetime epoch unixtime");
     private static readonly HashSet<string> s_ids = Words.Set(
         "id uuid eui mac serial version firmware model channel port address addr seq sequence unit quality"
@@ -82,7 +85,11 @@ internal static class FieldKinds
     public static bool IsQuantity(string name) => Words.Of(name).Exists(s_quantities.Contains);
 
     /// <summary>True if a field holds dates, or numbers that are times since 1970.</summary>
-    public static bool IsTime(FieldTrace field) => field.IsDate || (field.IsSince1970 && Words.Of(field.Name).Exists(s_times.Contains));
+    /// <remarks>In <c>received</c>, a number of the size of seconds may count bytes.</remarks>
+    public static bool IsTime(FieldTrace field) =>
+        field.IsDate
+        || (field.IsSince1970 && Words.Of(field.Name).Exists(s_times.Contains))
+        || (field.IsFineTime && Words.Of(field.Name[(field.Name.LastIndexOf('.') + 1)..]) is [var only] && s_moments.Contains(only));
 
     /// <summary>The reason why a field is not a measurement; null for a measurement or a counter.</summary>
     /// <param name="isOfBattery">True if the field describes the sender's own battery.</param>
@@ -101,6 +108,7 @@ internal static class FieldKinds
             { IsHex: true } => (field.HasChangingText || field.HasNumbers) && !IsLabel(last) ? Hex : Text,
             { HasNumbers: false } => MayHoldValues(field) && !IsLabel(last) ? Unread : Text,
             _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
+            { Samples: > 0 and < PackedSamples.LeastBytes, IsListOfBytes: true } when words.Exists(s_frames.Contains) => "radio",
             // A single channel number is an id, but the array channel1 holds samples.
             { Samples: >= WindowSpec.MinForSpectra } when last is ["channel" or "Channel"] => null,
             _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",

@@ -72,6 +72,21 @@ internal sealed class FieldTrace(string name)
     /// <summary>True if its arrays had different lengths.</summary>
     public bool IsUneven { get; private set; }
 
+    /// <summary>The length of its shortest array of samples.</summary>
+    public int FewestSamples { get; private set; } = int.MaxValue;
+
+    /// <inheritdoc cref="SeenValue.IsMostlyNegative"/>
+    public bool IsMostlyNegative { get; private set; }
+
+    /// <summary>True if all its arrays had only whole numbers from 0 to 255.</summary>
+    public bool IsListOfBytes { get; private set; } = true;
+
+    /// <summary>The lowest and the highest of its values.</summary>
+    public (double Lowest, double Highest) Range { get; private set; } = (double.PositiveInfinity, double.NegativeInfinity);
+
+    /// <summary>True if all values had the size of milliseconds since 1970, or of smaller units.</summary>
+    public bool IsFineTime => Count > 0 && Range.Lowest >= MinMilliseconds;
+
     /// <summary>True if an array had samples on both sides of zero.</summary>
     public bool CrossesZero { get; private set; }
 
@@ -133,6 +148,10 @@ internal sealed class FieldTrace(string name)
         IsUneven |= Count > 1 && Samples != seen.Samples;
         CrossesZero |= seen.CrossesZero;
         Samples = seen.Samples;
+        FewestSamples = Math.Min(FewestSamples, Samples);
+        IsMostlyNegative = seen.IsMostlyNegative;
+        IsListOfBytes &= seen.IsListOfBytes;
+        Range = (Math.Min(Range.Lowest, value), Math.Max(Range.Highest, value));
         IsWhole &= double.IsInteger(value);
         _dates += seen.Number is null ? 1 : 0;
         _since1970 += HasSizeOfTime(value) ? 1 : 0;

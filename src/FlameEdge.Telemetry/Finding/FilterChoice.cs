@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -32,6 +33,7 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int maxDevices
             .OpenLevels.Select(level =>
                 (Level: level, Parts: own.ToLookup(topic => topic.Topic.Name.Split('/')[level], StringComparer.Ordinal))
             )
+            .Where(static choice => !choice.Parts.Contains(MeasurementLevels.Any))
             .OrderBy(static choice => choice.Parts.Count)
             .Take(1)
             .Where(static choice => choice.Parts.Count <= TelemetryReading.MaximumCount);

@@ -11,21 +11,28 @@ internal static class GroupSettings
     public static List<DatasetDraft> Of(SourceGroup group, List<LeftOut> leftOut)
     {
         List<DatasetDraft> drafts = [];
+        var product = group.Sources[0].Product;
         var traces = group.Sources.SelectMany(static source => source.Fields).ToList();
-        if (RawSignal.Of(group.Sources) is { } signal)
+        foreach (var signal in new[] { RawSignal.Of(group.Sources), RawSignal.SpectrumOf(group.Sources) }.OfType<RawSignal>())
         {
-            drafts.Add(new(MeasurementsOf(group, signal.Fields, areCounters: false)) { Signal = signal });
+            var draft = new DatasetDraft(MeasurementsOf(group, signal.Fields, areCounters: false)) { Signal = signal, Product = product };
+
+            // Parts can be joined only if the length of a burst is known.
+            drafts.Add(signal.Parts is null ? draft : draft.With(SignalSettings.Window(signal)));
             traces.RemoveAll(trace => signal.Fields.Contains(trace.Name));
             leftOut.AddRange(traces.Where(SignalNames.IsLayout).Select(static trace => new LeftOut(trace.Name, "settings")));
             traces.RemoveAll(SignalNames.IsLayout);
         }
 
         var (names, areCounters) = FieldsOf(traces, leftOut);
-        var product = group.Sources[0].Product;
         var most = TelemetryChecks.MaximumFields;
         var parts = names.Chunk(most).Take(product is null && !names.TrueForAll(IsRegister) ? 1 : names.Count).ToList();
         leftOut.AddRange(names.Skip(most * parts.Count).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));
-        drafts.AddRange(parts.Select(fields => new DatasetDraft(MeasurementsOf(group, [.. fields], areCounters)) { Product = product }));
+        var others = parts.Select(fields => new DatasetDraft(MeasurementsOf(group, [.. fields], areCounters)) { Product = product });
+
+        // The times of a burst's parts would show a fast, steady sender.
+        var hasParts = group.Sources.Exists(static source => source.Parts is not null);
+        drafts.AddRange(others.Select(draft => hasParts ? draft.With(("timeField", null)) : draft));
         return drafts;
     }
 
@@ -72,10 +79,10 @@ internal static class GroupSettings
         Put(json, "readingsIn", first.ReadingsIn is { } list ? [list] : [], isList: false);
         Put(json, "qualityField", first.QualityField is { } mark ? [mark] : [], isList: false);
         var decodings = fields
-            .Select(name => (Name: name, Json: first.Product?.Rule.DecodingOf(name)))
+            .Select(name => (Name: name, Json: DecodingOf(group, name)))
             .Where(static one => one.Json is not null);
         if (
-            new JsonObject(decodings.Select(static one => KeyValuePair.Create(one.Name, JsonNode.Parse($"{one.Json}")))) is
+            new JsonObject(decodings.Select(static one => KeyValuePair.Create(one.Name, one.Json))) is
             { Count: > 0 } decode
         )
         {
@@ -94,6 +101,11 @@ internal static class GroupSettings
 
         return json;
     }
+
+    private static JsonNode? DecodingOf(SourceGroup group, string field) =>
+        group.Sources[0].Product?.Rule.DecodingOf(field) is { } known
+            ? JsonNode.Parse($"{known}")
+            : group.Sources.Select(source => source.Decode[field]).FirstOrDefault(static found => found is not null)?.DeepClone();
 
     private static bool IsRegister(string name) => name[(name.LastIndexOf('.') + 1)..].All(char.IsAsciiDigit);
 

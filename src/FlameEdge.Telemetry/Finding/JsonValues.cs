@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Telemetry.Finding.Describing;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -36,6 +37,7 @@ internal static class JsonValues
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload, MessageShape shape)
     {
         List<List<SeenValue>> readings = [];
+        var unlisted = 0;
         try
         {
             var reader = new Utf8JsonReader(payload, s_bounds);
@@ -47,6 +49,8 @@ internal static class JsonValues
                     OfBatch(levels, root, shape)
                         ?? (root.ValueKind == JsonValueKind.Array ? OfList(levels, root, shape) : OfItem(levels, root, shape))
                 );
+                var isCut = root.ValueKind == JsonValueKind.Array && readings.Count == SeenValue.MaxCount;
+                unlisted = isCut ? Math.Max(0, root.GetArrayLength() - readings.Count) : 0;
             }
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
@@ -54,7 +58,7 @@ internal static class JsonValues
             return new("broken JSON", []);
         }
 
-        return new(readings.Count == 0 ? "a list without names" : "json", readings);
+        return new(readings.Count == 0 ? "a list without names" : "json", readings) { FewestReadings = readings.Count + unlisted };
     }
 
     /// <summary>True for an object with a name and a value.</summary>
@@ -155,6 +159,11 @@ internal static class JsonValues
             return [];
         }
 
+        if (NumberedSamples(null, item) is [_, ..] samples)
+        {
+            return [samples];
+        }
+
         List<SeenValue> values = [];
         AddMembers(values, string.Empty, item, shape);
         if (JsonItem.NameOf(item) is { Key: not "id" } name && !levels.Contains(name.Text) && ValueOf(item, shape) is { } value)
@@ -216,7 +225,11 @@ internal static class JsonValues
             return;
         }
 
-        if (!isNested)
+        if (PackedSamples.Of(path, element) is { } packed)
+        {
+            values.Add(packed);
+        }
+        else if (!isNested)
         {
             var text = element.ValueKind == JsonValueKind.Null ? string.Empty : element.ToString();
             values.Add(new(path, text, ReadingValue.Of(element)) { IsQuoted = element.ValueKind == JsonValueKind.String });
@@ -229,11 +242,22 @@ internal static class JsonValues
         {
             AddWrapped(values, path, element, value, shape);
         }
+        else if (!isWrapped && NumberedSamples(path, element) is [_, ..] samples)
+        {
+            values.AddRange(samples.Take(SeenValue.MaxCount - values.Count));
+        }
         else if (!isWrapped)
         {
             AddMembers(values, $"{path}.", element, shape);
         }
     }
+
+    // Fewer numbered members are channels, and plain numbers may be registers.
+    private static List<SeenValue> NumberedSamples(string? path, JsonElement holder) =>
+        holder.GetPropertyCount() >= WindowSpec.MinForSpectra && SampleLists.Of(path, holder) is [var first, ..] samples
+        && (first.Samples > MaxRegisters || !first.Name.EndsWith(JsonPath.Every, StringComparison.Ordinal) || SignalNames.IsVibration(path ?? string.Empty))
+            ? samples
+            : [];
 
     // In {"u":230,"v":231,"w":229} the key v is a phase.
     private static bool IsWrapper(JsonElement item) =>

@@ -1,3 +1,4 @@
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -16,8 +17,53 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
     // Arrays that are too short for a spectrum must be parts of a stream. Slower ones would take minutes to fill a window.
     private const double LeastSamplesASecond = 7;
 
+    /// <summary>The fewest samples that a field had in a message.</summary>
+    public int Fewest { get; init; } = Samples;
+
+    /// <summary>True if each sample is an object or a line of its own.</summary>
+    public bool IsOfReadings { get; init; }
+
+    /// <summary>How the parts of a burst are joined; null if it comes in one message. The samples are those of all parts.</summary>
+    public TelemetryBurst? Parts { get; init; }
+
+    /// <summary>The value of <c>bins</c> if the fields hold a spectrum; null if they hold samples.</summary>
+    public string? Bins { get; init; }
+
     /// <summary>Samples a second, if all senders name the same. The pace of messages is no measure, because they may be bursts.</summary>
-    public double? RateHz => Rates is [var only] ? only : null;
+    public double? RateHz =>
+        Rates is [var only] ? only
+        : !Rates.Contains(null) && Rates.Max() < SignalNames.SameRate * Rates.Min() ? SignalNames.Rounded(Rates.Average() ?? 0)
+        : null;
+
+    /// <summary>Finds the spectra that the senders have computed themselves; null if they have none.</summary>
+    public static RawSignal? SpectrumOf(List<SensorSource> sources)
+    {
+        var found = (
+            from source in sources
+            from trace in source.Fields
+            let bins = trace.Samples >= WindowSpec.MinForSpectra ? SignalNames.BinsOf(trace) : null
+            where bins is not null
+            select (Source: source, Trace: trace, Bins: bins)
+        ).ToList();
+        if (found is not [var first, ..])
+        {
+            return null;
+        }
+
+        var count = first.Trace.Samples;
+        var alike = found.FindAll(one => one.Trace.Samples == count && one.Bins == first.Bins);
+        return new(
+            NamesOf(alike.Select(static one => one.Trace)),
+            count,
+            IsUneven: false,
+            PauseOf(first.Source),
+            [.. alike.Select(one => one.Source.Numbers.Max(field => SignalNames.RateOfBins(field, count)) ?? RateOf(one.Source)).Distinct()]
+        )
+        {
+            Bins = first.Bins,
+            Parts = first.Source.Parts,
+        };
+    }
 
     /// <summary>Finds the signal; null if the senders have none.</summary>
     public static RawSignal? Of(List<SensorSource> sources)
@@ -27,7 +73,7 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
             let rate = RateOf(source)
             from trace in source.Fields
             let samples = trace.Samples > 0 ? trace.Samples : source.ReadingsInMessage
-            where samples > 1 && !SignalNames.IsTable(trace.Name)
+            where samples > 1 && !SignalNames.IsTable(trace.Name) && SignalNames.BinsOf(trace) is null && !SignalNames.IsLayout(trace)
             select (Source: source, Trace: trace, Samples: samples, Rate: rate)
         ).ToList();
         var sure = found.FindAll(static one => IsSignal(one.Source, one.Trace, one.Rate is not null));
@@ -44,19 +90,28 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
             one.Samples == lengths.GetValueOrDefault(one.Source) && (one.Trace.Samples > 0 || SignalNames.IsVibration(one.Trace.Name))
         );
         return new(
-            [.. channels.Select(static one => one.Trace.Name).Distinct(StringComparer.Ordinal).Take(TelemetryChecks.MaximumFields)],
+            NamesOf(channels.Select(static one => one.Trace)),
             first.Samples,
-            channels.Exists(one => one.Trace.IsUneven || one.Trace.Samples != first.Samples),
+            channels.Exists(one => one.Trace.IsUneven || one.Samples != first.Samples),
             PauseOf(first.Source),
             [.. channels.Select(static one => one.Rate).Distinct()]
-        );
+        )
+        {
+            Fewest = channels.Min(static one => one.Trace.Samples > 0 ? one.Trace.FewestSamples : one.Samples),
+            IsOfReadings = first.Trace.Samples == 0,
+            Parts = first.Source.Parts,
+        };
     }
+
+    private static List<string> NamesOf(IEnumerable<FieldTrace> traces) =>
+        [.. traces.Select(static trace => trace.Name).Distinct(StringComparer.Ordinal).Take(TelemetryChecks.MaximumFields)];
 
     private static bool IsSignal(SensorSource source, FieldTrace field, bool hasRate)
     {
         var isNamed = SignalNames.IsVibration(field.Name);
         return field.Samples switch
         {
+            >= WindowSpec.MinForSpectra when source.Parts is not null || source.Decode.ContainsKey(field.Name) => true,
             0 => isNamed && source.ReadingsInMessage >= WindowSpec.MinForSpectra,
             <= JsonValues.MaxPlaces => false,
             < WindowSpec.MinForSpectra => (isNamed || hasRate) && field.Samples / PauseOf(source) >= LeastSamplesASecond,

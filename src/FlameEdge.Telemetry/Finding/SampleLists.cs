@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
+using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -10,26 +12,47 @@ internal static class SampleLists
     // A time, and the nine axes of an inertial sensor.
     private const int MaxColumns = 10;
 
+    // One more than a window holds shows that a list is too long.
+    private const int MaxItems = WindowChecks.MaximumSamples + 1;
+
     /// <summary>A value for each series of samples in the list; empty if it holds something else.</summary>
     /// <param name="path">The list's path; null if the list is the whole message.</param>
-    /// <param name="list">A list with at least one item.</param>
+    /// <param name="list">A list, or an object with <see cref="NumberedKeys"/>.</param>
     public static List<SeenValue> Of(string? path, JsonElement list)
     {
-        var last = list[list.GetArrayLength() - 1];
-        if (ReadingValue.Of(last) is not null)
+        var start = path is null ? JsonPath.Every : $"{path}.{JsonPath.Every}";
+        var isList = list.ValueKind == JsonValueKind.Array;
+        var name = isList ? path ?? start : start;
+        if (isList && PlainNumbers(list) is { } numbers)
         {
-            return [ValueOf(path ?? JsonPath.Every, [.. list.EnumerateArray().Select(static item => NumberIn(item))])];
+            return [ValueOf(name, numbers)];
         }
 
-        var start = path is null ? JsonPath.Every : $"{path}.{JsonPath.Every}";
+        var items = NumberedKeys.ItemsOf(list).Take(MaxItems).ToList();
+        if (items is not [.., var last])
+        {
+            return [];
+        }
+
+        if (ReadingValue.Of(last) is not null)
+        {
+            return [ValueOf(name, [.. items.Select(static item => NumberIn(item))])];
+        }
+
         return
         [
             .. from level in ColumnsOf(last).Take(MaxColumns)
             let column = new JsonPath(level)
-            let samples = list.EnumerateArray().Select(item => NumberIn(column.Find(item))).ToArray()
+            let samples = items.Select(item => NumberIn(column.Find(item))).ToArray()
             where !Array.TrueForAll(samples, double.IsNaN) && !IsClock(samples)
             select ValueOf($"{start}.{column.Text}", samples),
         ];
+    }
+
+    private static double[]? PlainNumbers(JsonElement list)
+    {
+        var numbers = new double[Math.Min(list.GetArrayLength(), MaxItems)];
+        return numbers.Length > 0 && NumberList.TryRead(JsonMarshal.GetRawUtf8Value(list), numbers) ? numbers : null;
     }
 
     private static IEnumerable<string> ColumnsOf(JsonElement item) =>
@@ -55,5 +78,7 @@ internal static class SampleLists
         {
             Samples = samples.Length,
             CrossesZero = samples.Any(static sample => sample < 0) && samples.Any(static sample => sample > 0),
+            IsMostlyNegative = 4 * samples.Count(static sample => sample < 0) >= 3 * samples.Length,
+            IsListOfBytes = Array.TrueForAll(samples, static sample => sample is >= 0 and <= byte.MaxValue && double.IsInteger(sample)),
         };
 }

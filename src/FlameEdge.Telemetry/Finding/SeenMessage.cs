@@ -17,8 +17,11 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
     /// <summary>The tag that holds the measurement of a line of Influx line protocol.</summary>
     public const string Measurement = "_measurement";
 
-    /// <summary>If the readings are those of several messages, the fewest that one had.</summary>
-    public int FewestReadings { get; init; } = 1;
+    /// <summary>The form of a message that is no text.</summary>
+    public const string Binary = "binary";
+
+    /// <summary>The readings of the message, also those that are not listed. For several messages, the fewest that one had.</summary>
+    public int FewestReadings { get; init; } = Readings.Count;
 
     /// <summary>Reads a payload in any format except Sparkplug B.</summary>
     /// <param name="levels">The levels of its topic.</param>
@@ -31,7 +34,7 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
         if (!Utf8.IsValid(payload) || payload.ContainsAnyInRange((byte)0, (byte)'\b'))
         {
-            return new("binary", []);
+            return new(Binary, []);
         }
 
         if (payload[0] is (byte)'{' or (byte)'[')

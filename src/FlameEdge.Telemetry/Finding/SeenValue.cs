@@ -24,6 +24,18 @@ internal readonly record struct SeenValue(string Name, string Text, double? Numb
     /// <summary>True for an array with samples on both sides of zero.</summary>
     public bool CrossesZero { get; init; }
 
+    /// <summary>True for an array with three of four values below zero, as decibels are.</summary>
+    public bool IsMostlyNegative { get; init; }
+
+    /// <summary>True for an array of whole numbers from 0 to 255.</summary>
+    public bool IsListOfBytes { get; init; }
+
+    /// <summary>The number of bytes in a long text of base64, or in a binary message; 0 for other values.</summary>
+    public int Bytes { get; init; }
+
+    /// <summary>True if these bytes are written as hexadecimal digits.</summary>
+    public bool IsHexBytes { get; init; }
+
     /// <summary>Creates a value from its text.</summary>
     public static SeenValue Of(string name, string text) => new(name, text, ReadingValue.Of(text)) { IsQuoted = true };
 }

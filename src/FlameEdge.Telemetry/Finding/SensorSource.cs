@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Finding.Products;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -27,6 +29,12 @@ internal sealed record SensorSource
 
     /// <summary>The value of <c>qualityField</c>; null for none.</summary>
     public string? QualityField { get; init; }
+
+    /// <summary>How the parts of its bursts are joined; null if each message stands for itself.</summary>
+    public TelemetryBurst? Parts { get; init; }
+
+    /// <summary>The entries of <c>decode</c> for its packed samples.</summary>
+    public JsonObject Decode { get; init; } = [];
 
     /// <summary>True if its devices have only numbers, which need the topic's name before them.</summary>
     public bool HasNumberedDevices { get; init; }

@@ -1,5 +1,6 @@
 using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Finding.Products;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 
@@ -18,8 +19,12 @@ internal sealed class SensorSources
 
     private readonly Descriptions _descriptions;
 
-    public SensorSources(List<SurveyedTopic> topics, Descriptions descriptions)
+    private readonly double _now;
+
+    /// <param name="now">Seconds since the survey's start.</param>
+    public SensorSources(List<SurveyedTopic> topics, Descriptions descriptions, double now)
     {
+        _now = now;
         _descriptions = descriptions;
         _plain = new(LeftOut, Unwanted, descriptions);
         var names = topics.Select(static topic => topic.Name).ToHashSet(StringComparer.Ordinal);
@@ -42,6 +47,9 @@ internal sealed class SensorSources
     /// <summary>Sentences about topics that are probably not read as their owners would expect.</summary>
     public List<string> Doubts { get; } = [];
 
+    /// <summary>The bytes that may be samples, each with the advice on how to read them.</summary>
+    public List<(string Topic, string Field, string Advice)> Packed { get; } = [];
+
     /// <summary>The topics that are in no source.</summary>
     public List<LeftOut> LeftOut { get; } = [];
 
@@ -59,7 +67,9 @@ internal sealed class SensorSources
 
         var levels = sender.Key.Split('/');
         var sparkplug = SparkplugTopic.Of(sender.Key);
-        var seen = sparkplug is null ? UsualForm(levels, sender.First(), shape) : SparkplugValues.Of(sparkplug, sender);
+        var own = sparkplug is null ? new SeenTopic(sender.First(), shape, _now) : null;
+        var seen = sparkplug is null ? own!.Seen : SparkplugValues.Of(sparkplug, sender); // Each other topic has been read above.
+        Packed.AddRange(own?.Advice.Select(one => (sender.Key, one.Field, one.Text)) ?? []);
         if (seen.Readings.Count == 0)
         {
             LeftOut.Add(new(sender.Key, seen.Form));
@@ -88,6 +98,7 @@ internal sealed class SensorSources
             Fields = source.Fields.FindAll(field => !unread.Contains(field.Name)),
             Others = [.. source.Others, .. unread.Select(static name => new LeftOut(name, FieldKinds.Hex))],
         };
+        source = own?.Completed(source) ?? source;
         NoteDoubts(source, seen);
         if (IsOneValue(source, seen))
         {
@@ -125,17 +136,6 @@ internal sealed class SensorSources
         Doubts.AddRange(text is null ? [] : [text]);
     }
 
-    private static SeenMessage UsualForm(string[] levels, SurveyedTopic topic, MessageShape shape)
-    {
-        var usual = topic
-            .Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span, shape))
-            .GroupBy(static message => (message.Form, Columns: message.Form == "csv" ? message.Readings[0].Count : 0))
-            .OrderBy(static form => form.Count())
-            .Last();
-        var readings = usual.SelectMany(static message => message.Readings).TakeLast(SeenValue.MaxCount).ToList();
-        return new(usual.Key.Form, readings) { FewestReadings = usual.Min(static message => message.Readings.Count) };
-    }
-
     private SensorSource SourceOf(string[] levels, List<SurveyedTopic> topics, SeenMessage seen, ProductTopic? product, List<string> keys)
     {
         var traces = new OrderedDictionary<string, FieldTrace>(StringComparer.Ordinal);
@@ -147,7 +147,7 @@ internal sealed class SensorSources
             var device = string.Join('/', keys.Select(key => DeviceKeys.TextIn(reading, key)));
             repeats += previous.GetValueOrDefault(device)?.SequenceEqual(reading) == true ? 1 : 0;
             previous[device] = reading;
-            foreach (var value in reading.Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name)))
+            foreach (var value in reading.Select(SignalNames.WithoutHertz).Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name)))
             {
                 (traces.GetValueOrDefault(value.Name) ?? (traces[value.Name] = TraceOf(value.Name, described, product))).Add(device, value);
             }

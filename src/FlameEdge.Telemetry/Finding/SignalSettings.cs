@@ -1,5 +1,7 @@
 using System.Numerics;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -15,18 +17,47 @@ internal static class SignalSettings
     private const double ShortestSeconds = 0.14;
     private const int Growth = 8;
 
-    /// <summary>The keys <c>window</c> and <c>features</c>.</summary>
+    // Slower messages of unequal lengths are bursts. Their window leaves room for a shorter one.
+    private const double BurstSeconds = 2;
+    private const double Room = 0.9;
+
+    /// <summary>The keys <c>window</c> and <c>features</c>, and those that make one window of a burst.</summary>
     public static (string Key, JsonNode? Value)[] Window(RawSignal signal)
     {
-        // A window of one message never joins two bursts.
-        var samples = Math.Max(MinSamples, signal.IsUneven ? NearestPowerOfTwo(signal.Samples) : signal.Samples);
-        while (signal.Pause * samples / signal.Samples < ShortestSeconds && samples * Growth <= WindowChecks.MaximumSamples)
+        var burst = signal.Parts ?? (HasUnequalBursts(signal) ? new() : null);
+        var features = signal.Bins is null ? RawFeatures.Fewest(signal.Fields.Count) : [Spectrum];
+        return
+        [
+            ("burst", burst is null ? null : ToJson(burst)),
+            ("bins", signal.Bins),
+            ("window", new JsonObject { ["samples"] = LengthOf(signal) }),
+            ("features", new JsonArray([.. features.Select(static name => (JsonNode)name)])),
+        ];
+    }
+
+    /// <summary>The value of <c>burst</c>, without the keys that have their defaults.</summary>
+    public static JsonObject ToJson(TelemetryBurst burst) =>
+        new(
+            from key in JsonSerializer.SerializeToNode(burst, TelemetryJson.Default.TelemetryBurst)?.AsObject() ?? []
+            where key.Value?.GetValueKind() is not (null or JsonValueKind.False)
+            select KeyValuePair.Create(key.Key, key.Value?.DeepClone())
+        );
+
+    /// <summary>True if a copy of another gateway's settings keeps all fields of a draft's signal, its bursts and its rate.</summary>
+    /// <param name="rateHz">The other gateway's rate; null if it names none.</param>
+    public static bool Fits(DatasetDraft draft, TelemetrySettings copy, double? rateHz)
+    {
+        if (draft.Signal is not { } signal)
         {
-            samples *= Growth;
+            return true;
         }
 
-        var features = new JsonArray([.. RawFeatures.Fewest(signal.Fields.Count).Select(static name => (JsonNode)name)]);
-        return [("window", new JsonObject { ["samples"] = samples }), ("features", features)];
+        var length = LengthOf(signal);
+        var isStream = length > signal.Samples && copy.Window.Samples >= signal.Samples;
+        var factor = rateHz / signal.RateHz ?? 1;
+        return !signal.Fields.Except(copy.Fields).Any()
+            && (isStream || copy.Window.Samples == length)
+            && Math.Max(factor, 1 / factor) < SignalNames.SameRate;
     }
 
     /// <summary>Adds the rate to a draft whose window and features are final. They may be those of a gateway without spectra.</summary>
@@ -38,8 +69,9 @@ internal static class SignalSettings
         }
 
         // With a rate, a time that is off by two samples ends the window. One of several messages would then never be complete.
-        var isOneMessage = !signal.IsUneven && draft.Settings.Window.Samples == signal.Samples;
-        return (isOneMessage ? draft : draft.With(("timeField", null))).With(("rateHz", rate));
+        var isOneMessage = signal is { IsUneven: false, IsOfReadings: false } && draft.Settings.Window.Samples == signal.Samples;
+        var timed = isOneMessage || draft.Settings.Burst is not null ? draft : draft.With(("timeField", null));
+        return timed.With(("rateHz", draft.Settings.RateHz ?? rate));
     }
 
     /// <summary>What the user should know about a dataset's spectra; empty if it has none.</summary>
@@ -51,7 +83,10 @@ internal static class SignalSettings
             return [];
         }
 
-        var start = $"{settings.Name} gets a spectrum of every {WindowBuffer.LengthsOf(settings).Samples} samples";
+        var length = WindowBuffer.LengthsOf(settings).Samples;
+        var start = settings.Bins is { } bins
+            ? $"{settings.Name} reads spectra of {length} bins from 0 Hz to half the rate, as '{bins}'"
+            : $"{settings.Name} gets a spectrum of every {length} samples";
         if (settings.RateHz is { } rate)
         {
             var source = draft.Profile is null ? "its messages" : "a sensor profile; change 'rateHz' if your sensor has another";
@@ -65,6 +100,31 @@ internal static class SignalSettings
             $"{start}. {why}; the samples are assumed to be evenly spaced{joined}.",
             $"Alarms of {settings.Name} name bands from 1/16 to 16/16. For hertz, set 'rateHz' on each gateway.",
         ];
+    }
+
+    private static bool HasUnequalBursts(RawSignal signal) =>
+        signal is { IsUneven: true, IsOfReadings: false, Pause: not < BurstSeconds } && Room * signal.Fewest >= MinSamples;
+
+    // A window of one message never joins two bursts.
+    private static int LengthOf(RawSignal signal)
+    {
+        if (signal.Parts is not null || signal.Bins is not null)
+        {
+            return Math.Min(signal.Fewest, WindowChecks.MaximumSamples);
+        }
+
+        if (HasUnequalBursts(signal))
+        {
+            return 1 << BitOperations.Log2((uint)(Room * signal.Fewest));
+        }
+
+        var samples = Math.Max(MinSamples, signal.IsUneven ? NearestPowerOfTwo(signal.Samples) : signal.Samples);
+        while (signal.Pause * samples / signal.Samples < ShortestSeconds && samples * Growth <= WindowChecks.MaximumSamples)
+        {
+            samples *= Growth;
+        }
+
+        return samples;
     }
 
     private static int NearestPowerOfTwo(int samples) => 1 << BitOperations.Log2((uint)(samples * Math.Sqrt(2)));

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Telemetry.Finding.Describing;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Telemetry.Media;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
@@ -14,20 +15,22 @@ internal sealed class TopicSurvey(string prefix)
     /// <summary>The maximum number of topics whose messages are kept.</summary>
     public const int MaxTopics = 2000;
 
-    /// <summary>The maximum number of messages kept for each topic.</summary>
+    /// <summary>The maximum number of messages kept for each topic, unless they may be the parts of a burst.</summary>
     public const int MaxMessages = 50;
 
     /// <summary>The maximum size of all kept messages together.</summary>
     public const int MaxBytes = 64 << 20;
 
-    // A few topics with large messages must not use up the memory of all others. Three messages are enough to measure a rate.
-    private const int TopicBytes = 128 << 10;
-    private const int MinMessages = 3;
-    private const double BurstSeconds = 2;
+    // Above this, a topic keeps as few large messages as it can.
+    private const int RoomyBytes = 8 << 20;
+
+    // A larger message with a picture or a clip has no measurements beside it.
+    private const int LargestBesideFile = 64 << 10;
     private const string UsualPrefix = "flameedge";
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, Kept> _topics = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, KeptMessages> _topics = new(StringComparer.Ordinal);
+    private readonly MeasurementLevels _ids = new();
     private readonly Dictionary<string, string> _skipped = new(StringComparer.Ordinal);
 
     // Thousands of descriptions must not hide the other skipped topics.
@@ -101,13 +104,17 @@ internal sealed class TopicSurvey(string prefix)
                 _media.Add(media);
             }
 
-            if (WhySkipped(message, media) is { } why)
+            var name = _topics.ContainsKey(message.Topic) || !IsNameable(message.Topic) ? message.Topic : _ids.NameOf(message.Topic);
+            if (WhySkipped(message, name, media) is { } why)
             {
-                Skip(message.Topic, why);
+                Skip(name, why);
+                return;
             }
-            else if (PlaceOf(message.Topic, seconds) is { } kept && !(message.IsRetained && kept.Messages.Count > 0))
+
+            Keep(name, new(message.Payload, _count++, seconds, message.IsRetained) { Topic = name == message.Topic ? null : message.Topic });
+            if (!message.IsRetained && _ids.Learn(name, seconds))
             {
-                Keep(kept, new(message.Payload, _count++, seconds, message.IsRetained));
+                Rename();
             }
         }
     }
@@ -120,11 +127,8 @@ internal sealed class TopicSurvey(string prefix)
         lock (_gate)
         {
             var topics = _topics
-                .Where(static topic => topic.Value.Messages.Count > 0)
-                .Select(static topic => new SurveyedTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages])
-                {
-                    MeanPause = topic.Value.MeanPause,
-                })
+                .Where(static topic => topic.Value.All.Count > 0)
+                .Select(static topic => topic.Value.ToTopic(topic.Key))
                 .OrderBy(static topic => topic.Name, StringComparer.Ordinal);
             var skipped = _skipped
                 .Concat(_described.Select(static topic => KeyValuePair.Create(topic, "descriptions")))
@@ -141,13 +145,13 @@ internal sealed class TopicSurvey(string prefix)
             .. from topic in Read().Topics
             from message in topic.Messages.TakeLast(2)
             orderby message.Number
-            select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
+            select new TopicMessage(message.Topic ?? topic.Name, message.Payload) { IsRetained = message.IsRetained },
         ];
 
     private static bool IsNameable(string topic) =>
         topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
 
-    private string? WhySkipped(TopicMessage message, MediaTopic? media)
+    private string? WhySkipped(TopicMessage message, string name, MediaTopic? media)
     {
         if (!IsNameable(message.Topic))
         {
@@ -157,13 +161,13 @@ internal sealed class TopicSurvey(string prefix)
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
 
         // A small JSON message may have measurements beside its file.
-        if (media is not null && (message.Payload.Length > largest || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
+        if (media is not null && (message.Payload.Length > LargestBesideFile || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
         {
             return media.Content;
         }
 
-        var why = _topics.ContainsKey(message.Topic) ? null : TopicWords.WhyNoSensor(message.Topic);
-        return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
+        var why = _topics.ContainsKey(name) ? null : TopicWords.WhyNoSensor(message.Topic);
+        return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 20} MiB" : null);
     }
 
     private void NoteDescription(TopicMessage message)
@@ -182,7 +186,7 @@ internal sealed class TopicSurvey(string prefix)
         }
     }
 
-    private Kept? PlaceOf(string topic, double seconds)
+    private KeptMessages? PlaceOf(string topic, double seconds)
     {
         if (!_topics.TryGetValue(topic, out var kept) && _topics.Count == MaxTopics)
         {
@@ -193,45 +197,40 @@ internal sealed class TopicSurvey(string prefix)
         return kept ?? (_topics[topic] = new(seconds));
     }
 
-    private void Keep(Kept kept, SurveyedMessage message)
+    private void Keep(string name, SurveyedMessage message)
     {
+        if (PlaceOf(name, message.Seconds) is not { } kept || (message.IsRetained && kept.All.Count > 0))
+        {
+            return;
+        }
+
         // The first message of a topic, and the first one after its retained message, may show a new sender.
-        if (kept.Messages.Count == 0 || (kept.Messages.Count == 1 && kept.Messages.Peek().IsRetained))
-        {
-            _senders++;
-        }
-
-        kept.Messages.Enqueue(message);
-        kept.Count++;
-        kept.Bytes += message.Payload.Length;
-        _bytes += message.Payload.Length;
-        while (kept.Messages.Count > MaxMessages || (kept.Bytes > TopicBytes && kept.Messages.Count > MinMessages))
-        {
-            DropOldest(kept);
-        }
-
-        while (_bytes > MaxBytes)
+        _senders += kept.IsUnheard ? 1 : 0;
+        var others = _bytes - kept.Bytes;
+        kept.Add(message, isTight: others > RoomyBytes);
+        while (others + kept.Bytes > MaxBytes)
         {
             _limits.Add($"The messages have more than {MaxBytes >> 20} MB, and some were not read. Name fewer topics with a filter.");
-            DropOldest(kept);
+            kept.DropOldest();
         }
+
+        _bytes = others + kept.Bytes;
     }
 
-    private void DropOldest(Kept kept)
+    // Topics that differ only in an id become one.
+    private void Rename()
     {
-        var bytes = kept.Messages.Dequeue().Payload.Length;
-        kept.Bytes -= bytes;
-        _bytes -= bytes;
-    }
+        var renamed = _topics.Where(topic => _ids.NameOf(topic.Key) != topic.Key).ToList();
+        foreach (var (name, kept) in renamed)
+        {
+            _topics.Remove(name);
+            _bytes -= kept.Bytes;
+        }
 
-    private sealed record Kept(double FirstSeconds)
-    {
-        public Queue<SurveyedMessage> Messages { get; } = new();
-
-        public long Bytes { get; set; }
-
-        public long Count { get; set; }
-
-        public double? MeanPause => Messages.Last().Seconds - FirstSeconds is >= BurstSeconds and var span ? span / (Count - 1) : null;
+        var messages = renamed.SelectMany(static topic => topic.Value.All.Select(one => one with { Topic = one.Topic ?? topic.Key }));
+        foreach (var message in messages.OrderBy(static one => one.Number))
+        {
+            Keep(_ids.NameOf(message.Topic ?? string.Empty), message);
+        }
     }
 }

@@ -29,6 +29,12 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
         int? firstBroken = null;
         while (InfluxLine.SkipToLine(text, ref at))
         {
+            if (lines.Count == PayloadReader.MaxSamples)
+            {
+                faults.Add(string.Empty, static () => PayloadReader.TooManySamples);
+                break;
+            }
+
             var start = at;
             if (InfluxLine.Read(text, ref at) is { } line)
             {

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
@@ -9,6 +10,9 @@ namespace FlameEdge.Telemetry.Payloads;
 internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
 {
     private readonly FieldDecoder?[] _decoders = Array.ConvertAll(maker.Fields, field => FieldDecoder.Of(settings, field));
+    private readonly JsonPath? _part = settings.Burst?.Part is { } name ? new(name) : null;
+    private readonly JsonPath? _parts = settings.Burst?.Parts is { } name ? new(name) : null;
+    private readonly JsonPath? _burstId = settings.Burst?.Id is { } name ? new(name) : null;
 
     /// <summary>The paths of the fields; null for one that has a topic of its own.</summary>
     public JsonPath?[] Paths { get; } =
@@ -34,6 +38,15 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
     public bool IsBad(JsonElement? found) =>
         found is { } mark && Mark?.Text is { } path && maker.Marks.IsBad(QualityMarks.Of(path[(path.LastIndexOf('.') + 1)..], mark));
 
+    /// <summary>The place of a reading in its burst; null if no field names it.</summary>
+    /// <param name="envelope">The message around the item; null for none.</param>
+    public PartPlace? PlaceIn(JsonElement item, JsonEnvelope? envelope)
+    {
+        return (_part ?? _burstId) is null ? null : new(PartPlace.NumberOf(At(_part)), PartPlace.NumberOf(At(_parts)), At(_burstId));
+
+        string? At(JsonPath? path) => path is null ? null : NameIn(path.Find(item) ?? envelope?.Locate(path)?.Element);
+    }
+
     /// <summary>Puts a field's value, or its array of samples, into a reading whose device is known.</summary>
     /// <param name="item">The object in which the value was found.</param>
     public void Put(string topic, Reading reading, int field, JsonHit found, JsonElement item, PayloadFaults faults)
@@ -53,7 +66,11 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
                     : maker.States.CodeOf(NumberIn(hit.Element, item, reading, field)),
             ];
         }
-        else if (hit.Element.ValueKind == JsonValueKind.Array)
+        else if (maker.Packings[field] is { } packing)
+        {
+            PutBytes(found.Inner.Element, packing, reading, field);
+        }
+        else if (hit.Element.ValueKind == JsonValueKind.Array || hit.SamplePathStart > 0)
         {
             reading.Values[field] = SamplesIn(hit, item, reading, field);
         }
@@ -97,17 +114,46 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         );
     }
 
+    private void PutBytes(JsonElement element, SampleBytes packing, Reading reading, int field)
+    {
+        // The axes of one text share its bytes.
+        var first = Array.FindIndex(Paths, path => path?.Text == Paths[field]?.Text);
+        if ((reading.Packed?[first] ?? PackedText.BytesOf(element, packing.IsHex)) is { } bytes)
+        {
+            reading.Pack(field, bytes);
+            return;
+        }
+
+        reading.Values[field] = [double.NaN];
+        var wanted = packing.IsHex ? "hexadecimal" : "base64";
+        reading.NoteUnreadable(
+            field,
+            $"field '{maker.Fields[field]}' holds {ReceivedText.Quote(JsonMarshal.GetRawUtf8Value(element))}, "
+                + $"which is neither {wanted} nor a list of bytes; check its entry in 'decode'"
+        );
+    }
+
     private double[] SamplesIn(JsonHit list, JsonElement item, Reading reading, int field)
     {
-        var values = new double[list.Element.GetArrayLength()];
-        if (values.Length == 0)
+        var isList = list.Element.ValueKind == JsonValueKind.Array;
+        var items = NumberedKeys.ItemsOf(list.Element);
+        var count = isList ? list.Element.GetArrayLength() : items.Count();
+        if (count is 0 or > PayloadReader.MaxSamples)
         {
-            reading.NoteUnreadable(field, $"field '{maker.Fields[field]}' is an empty array; {ReadingValue.Remedy}");
+            var why = count == 0 ? $"is an empty array; {ReadingValue.Remedy}" : $"has more than {PayloadReader.MaxSamples} samples; send fewer";
+            reading.NoteUnreadable(field, $"field '{maker.Fields[field]}' {why}");
             return [double.NaN];
         }
 
+        var values = GC.AllocateUninitializedArray<double>(count);
+        var arePlain = isList && _decoders[field] is null && (list.SamplePathStart == 0 || list.SamplePathStart > Paths[field]?.Text.Length);
+        if (arePlain && NumberList.TryRead(JsonMarshal.GetRawUtf8Value(list.Element), values))
+        {
+            return values;
+        }
+
         var index = 0;
-        foreach (var part in list.Element.EnumerateArray())
+        foreach (var part in items)
         {
             var sample = list.SamplePathStart == 0 ? new(part) : Paths[field]?.InSample(part, list.SamplePathStart);
             values[index++] =

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
@@ -9,9 +10,14 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>A field holds one value, or an array of samples.</remarks>
 internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
+    private const int MaxDepth = 16;
+
+    // A message of this size holds a list of samples.
+    private const int LongBytes = 4 << 10;
+
     private static readonly JsonReaderOptions s_bounds = new()
     {
-        MaxDepth = 16,
+        MaxDepth = MaxDepth,
         AllowMultipleValues = true,
         AllowTrailingCommas = true,
     };
@@ -32,7 +38,8 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         var room = PayloadReader.MaxSamples;
         try
         {
-            while (room >= 0 && reader.Read())
+            var isRead = payload.Length >= LongBytes && TryReadAsOne(topic, payload, samples, ref room, faults);
+            while (!isRead && room >= 0 && reader.Read())
             {
                 using var document = JsonDocument.ParseValue(ref reader);
                 ReadRoot(topic, document.RootElement, samples, ref room, faults);
@@ -54,6 +61,27 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
 
         return samples;
+    }
+
+    // Parsing one of several values reads its text twice. Returns false if the message is not one value.
+    private bool TryReadAsOne(string topic, ReadOnlySpan<byte> payload, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
+    {
+        var copy = ArrayPool<byte>.Shared.Rent(payload.Length);
+        try
+        {
+            payload.CopyTo(copy);
+            using var document = JsonDocument.Parse(copy.AsMemory(0, payload.Length), new() { MaxDepth = MaxDepth, AllowTrailingCommas = true });
+            ReadRoot(topic, document.RootElement, samples, ref room, faults);
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(copy);
+        }
     }
 
     private static void Keep(TelemetrySamples? found, List<TelemetrySamples> samples, ref int room)
@@ -186,6 +214,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             maker.Series.NoteId(maker.Devices.Of(topic), JsonItem.NameOf(item), faults);
         }
 
+        reading.Place = _fields.PlaceIn(item, envelope);
         reading.Label = _fields.Label is { } label && Find(label, item, envelope) is { } text ? JsonItem.TextOf(text) : null;
         return reading;
     }

@@ -33,6 +33,12 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
             var hits = Array.ConvertAll(fields.Paths, path => path is null ? null : HitIn(item, path));
             if (Array.Exists(hits, static hit => hit is not null))
             {
+                if (parts.Count == PayloadReader.MaxSamples)
+                {
+                    faults.Add(string.Empty, static () => PayloadReader.TooManySamples);
+                    break;
+                }
+
                 hasFields = true;
                 parts.AddRange(PartOf(item, hits) is { } part ? [part] : []);
             }

@@ -85,6 +85,11 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
             .Range(0, Math.Max(one.Length, other.Length))
             .Where(level => one.ElementAtOrDefault(level) != other.ElementAtOrDefault(level))
             .ToList();
+        if (differing.TrueForAll(level => IsOfMeasurement(level, other)))
+        {
+            return;
+        }
+
         var levels = differing.Union(settings.DeviceLevels).Order().ToList();
         var value = levels.Count == 1 ? $"{levels[0]}" : $"[{string.Join(", ", levels)}]";
         _checksTopics = false;
@@ -94,6 +99,11 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
                 + $"and their values are mixed. If they are different devices, set 'deviceLevel' to {value}"
         );
     }
+
+    private bool IsOfMeasurement(int level, string[] levels) =>
+        level == settings.Burst?.PartLevel
+        || level == settings.Burst?.IdLevel
+        || (settings.HasDevices && level < levels.Length && OneTimeIds.MayBe(levels[level]));
 
     private string?[]? KnownOf(Dictionary<string, string?[]> byDevice, string device) =>
         byDevice.GetValueOrDefault(device) ?? (byDevice.Count < MaxDevices ? byDevice[device] = new string?[fields.Length] : null);

@@ -1,5 +1,6 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 
@@ -9,11 +10,11 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>Not thread-safe, because it keeps state from earlier messages.</remarks>
 internal sealed class PayloadReader
 {
-    /// <summary>Larger text messages are dropped unread.</summary>
-    public const int LargestBytes = 64 << 10;
+    /// <summary>Larger messages are dropped unread. The longest burst of three axes fits, with all digits of its numbers.</summary>
+    public const int LargestBytes = 6 << 20;
 
     /// <summary>The maximum number of samples in one message. Further samples are dropped.</summary>
-    public const int MaxSamples = 4096;
+    public const int MaxSamples = WindowChecks.MaximumSamples;
 
     /// <summary>The error text for a message with too many samples.</summary>
     public static readonly string TooManySamples = $"a message holds more than {MaxSamples} samples; send them in several messages";
@@ -35,11 +36,12 @@ internal sealed class PayloadReader
             "csv" => new CsvPayload(settings, _maker),
             "influx" => new InfluxPayload(settings, _maker),
             "sparkplug" => new SparkplugPayload(settings, _maker),
+            _ when SampleBytes.AreWholeMessages(settings) => new BytesPayload(_maker),
             _ => new JsonPayload(settings, _maker),
         };
         var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
         _only =
-            _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames
+            _format is JsonPayload && _maker is { Fields: [{ } field], Packings: [null], Bursts: null } && !needsNames
                 ? new(settings, field, isAlone: true, StatesAt(0), _maker.Marks)
                 : null;
     }
@@ -53,19 +55,22 @@ internal sealed class PayloadReader
     /// <inheritdoc cref="SampleMaker.Units"/>
     public TimeUnits Units => _maker.Units;
 
+    /// <summary>Joins the parts of bursts; null without the key <c>burst</c>. The caller begins each message with it.</summary>
+    public BurstJoiner? Bursts => _maker.Bursts;
+
     /// <summary>The nodes and devices of Sparkplug; null in other formats.</summary>
     public SparkplugSenders? Senders => (_format as SparkplugPayload)?.Senders;
 
     /// <summary>The samples of a message on the topics that the fields share. A field that has a topic of its own is absent.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
-        var samples = _format is SparkplugPayload ? _format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
+        var samples = _format is SparkplugPayload or BytesPayload ? _format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
         if (samples.Count > 0 || !faults.HasAny)
         {
             return samples;
         }
 
-        if (OtherFormat.Advice(_settings.Format, topic, payload) is { } advice)
+        if (_format is not BytesPayload && OtherFormat.Advice(_settings.Format, topic, payload) is { } advice)
         {
             faults.Replace(advice);
         }
@@ -145,13 +150,23 @@ internal sealed class PayloadReader
         return value;
     }
 
+    /// <summary>Counts a fault and returns false if a message is too large.</summary>
+    public static bool HasFitSize(ReadOnlySpan<byte> payload, PayloadFaults faults)
+    {
+        if (payload.Length > LargestBytes)
+        {
+            faults.Add(string.Empty, static () => $"a message is larger than {LargestBytes >> 20} MiB; send it in parts");
+        }
+
+        return payload.Length <= LargestBytes;
+    }
+
     /// <summary>Trims a text message, and converts CBOR to JSON. Returns false if it is empty or too large.</summary>
     /// <remarks>C programs may send the terminating zero byte, and editors add a byte-order mark.</remarks>
     public static bool TryFit(ref ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
-        if (payload.Length > LargestBytes)
+        if (!HasFitSize(payload, faults))
         {
-            faults.Add(string.Empty, static () => $"a message is larger than {LargestBytes >> 10} KiB; send it in parts");
             return false;
         }
 

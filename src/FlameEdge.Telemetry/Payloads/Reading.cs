@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry.Bursts;
+
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>
@@ -7,6 +9,12 @@ internal sealed class Reading(int fieldCount)
 {
     /// <summary>[fields][samples]; null for a field that is not in the message, NaN for a value that is missing or unreadable.</summary>
     public double[]?[] Values { get; } = new double[fieldCount][];
+
+    /// <summary>[fields]: the bytes of samples that are not unpacked yet; null if no field has any.</summary>
+    public byte[]?[]? Packed { get; private set; }
+
+    /// <summary>What the message says about its place in a burst; null for nothing.</summary>
+    public PartPlace? Place { get; set; }
 
     /// <summary>The device's full name; null if the topic identifies the device.</summary>
     public string? Device { get; set; }
@@ -25,6 +33,13 @@ internal sealed class Reading(int fieldCount)
 
     /// <summary>True if the reading has none of the fields.</summary>
     public bool IsEmpty => Values[0] is null && Array.TrueForAll(Values, static values => values is null);
+
+    /// <summary>Gives a field the bytes of its samples. It is missing until they are unpacked.</summary>
+    public void Pack(int field, byte[] bytes)
+    {
+        (Packed ??= new byte[fieldCount][])[field] = bytes;
+        Values[field] = [double.NaN];
+    }
 
     /// <summary>Notes that a field held something other than a number. The first cause of each field is kept.</summary>
     public void NoteUnreadable(int field, string why)
@@ -47,11 +62,21 @@ internal sealed class Reading(int fieldCount)
         for (var field = 0; field < Values.Length; field++)
         {
             Values[field] ??= other.Values[field];
+            if (other.Packed?[field] is { } bytes)
+            {
+                Pack(field, bytes);
+            }
         }
 
+        TakeNotesOf(other);
+        return true;
+    }
+
+    /// <summary>Takes the label, the bad mark and the unreadable fields of another reading.</summary>
+    public void TakeNotesOf(Reading other)
+    {
         Label ??= other.Label;
         HasBadMark |= other.HasBadMark;
         other.Unreadable?.ForEach(fault => NoteUnreadable(fault.Field, fault.Why));
-        return true;
     }
 }

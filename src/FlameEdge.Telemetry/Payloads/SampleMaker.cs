@@ -1,4 +1,6 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Bursts;
+using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
 
@@ -25,6 +27,8 @@ internal sealed class SampleMaker
     {
         Fields = [.. fields];
         States = new(Fields.Length - (settings.States?.Count ?? 0));
+        Packings = Array.ConvertAll(Fields, field => SampleBytes.Of(settings, field));
+        Bursts = settings.UsedBurst is { } burst ? new(burst, WindowBuffer.LengthsOf(settings).Samples, Packings) : null;
         Devices = new(settings);
         Series = new(settings, Fields);
         Marks = new(settings.QualityField is not null) { IgnoresCodes = settings.ReadFields.Any(QualityMarks.IsKeyOfCodes) };
@@ -38,6 +42,12 @@ internal sealed class SampleMaker
 
     /// <summary>The fields in order; null for one that has a topic of its own.</summary>
     public string?[] Fields { get; }
+
+    /// <summary>How each field is packed; null for one that comes as numbers.</summary>
+    public SampleBytes?[] Packings { get; }
+
+    /// <summary>Joins the parts of bursts; null without the key <c>burst</c>.</summary>
+    public BurstJoiner? Bursts { get; }
 
     /// <summary>The states of the present message.</summary>
     public MessageStates States { get; }
@@ -56,6 +66,7 @@ internal sealed class SampleMaker
 
     /// <summary>
     /// Returns the samples of a reading. If it has no value, records one fault and an entry without samples, and returns null.
+    /// It also returns null for a part that completes no burst.
     /// </summary>
     /// <param name="reading">The reading. The samples take over its arrays, so it can be used only once.</param>
     /// <param name="names">Lists the fields that the message has, for a warning.</param>
@@ -68,6 +79,13 @@ internal sealed class SampleMaker
             return null;
         }
 
+        if ((Bursts is null || reading.IsEmpty ? reading : Bursts.Add(device, topic, reading, faults)) is not { } whole)
+        {
+            return null;
+        }
+
+        reading = whole;
+        Unpack(reading);
         var count = 0;
         var hasValue = false;
         foreach (var values in reading.Values)
@@ -133,6 +151,26 @@ internal sealed class SampleMaker
         }
 
         return samples;
+    }
+
+    private void Unpack(Reading reading)
+    {
+        for (var field = 0; field < reading.Packed?.Length; field++)
+        {
+            if (reading.Packed[field] is not { } bytes || Packings[field] is not { } packing)
+            {
+                continue;
+            }
+
+            if (packing.Fault(bytes.Length) is { } why)
+            {
+                reading.NoteUnreadable(field, $"field '{NameOf(field)}' {why}");
+            }
+            else
+            {
+                reading.Values[field] = packing.Read(bytes);
+            }
+        }
     }
 
     private static bool HasValue(double[]? values)

@@ -51,7 +51,7 @@ internal sealed class ReadingMessage(TelemetrySettings dataset)
 
         return bytes.WrittenCount <= PayloadReader.LargestBytes
             ? new(ProgramKeys.Topic, bytes.WrittenMemory)
-            : throw ProgramReading.Refusal($"The reading has more than {PayloadReader.LargestBytes >> 10} kB as JSON. Write it in parts");
+            : throw ProgramReading.Refusal($"The reading has more than {PayloadReader.LargestBytes >> 20} MiB as JSON. Write it in parts");
     }
 
     private static void Write(Utf8JsonWriter json, double number)

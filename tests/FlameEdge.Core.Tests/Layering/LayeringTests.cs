@@ -62,6 +62,7 @@ public partial class LayeringTests
         ["Telemetry/Collecting/TelemetryCollector.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryDatasets.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryStatus.cs"] = "Hosting.Telemetry",
+        ["Telemetry/TelemetryBurst.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetryDecoding.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetryOfflineRule.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetryReading.cs"] = "Models.Telemetry",

@@ -13,8 +13,8 @@ internal sealed class RecordedRows : IDisposable
     private const int MaxCompared = 16;
 
     private readonly SortedRows _sorted;
-    private readonly int[] _used;
     private readonly NameList _stateTexts;
+    private int[] _used;
 
     private RecordedRows(
         RecordingOptions options,
@@ -61,7 +61,7 @@ internal sealed class RecordedRows : IDisposable
     public IReadOnlyList<RecordingFile> Files { get; }
 
     /// <summary>The names of a row's values.</summary>
-    public IReadOnlyList<string> Fields { get; }
+    public IReadOnlyList<string> Fields { get; private set; }
 
     /// <summary>The states of a row.</summary>
     public IReadOnlyList<FieldTrace> States { get; }
@@ -140,6 +140,13 @@ internal sealed class RecordedRows : IDisposable
                 yield return _used.Length == row.Values.Length ? row : Used(row);
             }
         }
+    }
+
+    /// <summary>Leaves out all other fields.</summary>
+    public void Keep(IReadOnlyCollection<string> fields)
+    {
+        _used = Array.FindAll(_used, field => fields.Contains(AllFields[field]));
+        Fields = Array.ConvertAll(_used, field => AllFields[field]);
     }
 
     /// <inheritdoc/>

@@ -39,6 +39,12 @@ internal sealed class ProductRule
     /// <summary>The dataset key <c>decode</c>. The last entry that fits a field counts.</summary>
     public Dictionary<string, JsonElement> Decode { get; set; } = [];
 
+    /// <summary>The type of the samples in messages that are only bytes, such as <c>int16</c>.</summary>
+    public string? Samples { get; set; }
+
+    /// <summary>The number of axes whose <see cref="Samples"/> alternate.</summary>
+    public int? Axes { get; set; }
+
     /// <summary>The report that a device is offline. <c>=</c> is a level of the rule's topic, and <c>{device}</c> its name.</summary>
     public OfflineReport? Offline { get; set; }
 
