@@ -78,7 +78,9 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         var values = Features.SelectMany(feature =>
             feature switch
             {
-                "spectrum" when Bins is not null => SpectrumBins.PowerOfBands(samples, Bins).Select(static power => Math.Log10(Least + power)),
+                "spectrum" when Bins is not null => SpectrumBins
+                    .PowerOfBands(samples, Bins)
+                    .Select(static power => Math.Log10(Least + power)),
                 "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
                 "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
                 _ => [shape.Value(feature)],

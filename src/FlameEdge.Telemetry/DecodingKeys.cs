@@ -51,7 +51,9 @@ internal static class DecodingKeys
                 $"{key}.samples",
                 one.Samples is null
                     ? one is { Axes: null, Axis: null }
-                    : one is { From.Count: <= 1, Bits: [], Type: "unsigned" } && settings.Fields.Contains(field) && !settings.Topics.ContainsKey(field),
+                    : one is { From.Count: <= 1, Bits: [], Type: "unsigned" }
+                        && settings.Fields.Contains(field)
+                        && !settings.Topics.ContainsKey(field),
                 "'axes' and 'axis' need it. It is for one of the 'fields' on the filter's topics, without 'bits', 'type' and registers"
             );
             yield return (

@@ -36,7 +36,11 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         new("gap", DropKind.Message, "a gap in time ended a window before it was complete; check the connection, 'rateHz' or 'hold'");
 
     public static DropReason IncompleteBurst { get; } =
-        new("incomplete burst", DropKind.Message, "a burst lacked a part, or did not fill a window; check the connection, 'burst' and 'window'");
+        new(
+            "incomplete burst",
+            DropKind.Message,
+            "a burst lacked a part, or did not fill a window; check the connection, 'burst' and 'window'"
+        );
 
     public static DropReason Failed { get; } =
         new("failed", DropKind.Message, "the message caused an error in the agent; please report it, with the line of the log");

@@ -65,7 +65,9 @@ internal static class WindowFeatures
 
     /// <summary>Computes the values of one field.</summary>
     internal static WindowRecipe RecipeOf(TelemetrySettings settings) =>
-        settings.IsRaw ? WindowRecipe.OfRaw(settings.RawSamples) : new(settings.Features, settings.Bands, settings.RateHz) { Bins = settings.Bins };
+        settings.IsRaw
+            ? WindowRecipe.OfRaw(settings.RawSamples)
+            : new(settings.Features, settings.Bands, settings.RateHz) { Bins = settings.Bins };
 
     private static IEnumerable<string> FieldsOf(TelemetrySettings settings) =>
         settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field);

@@ -178,7 +178,7 @@ public sealed class InfluxPayloadTests
     {
         var reader = PlayedReader.Of($$"""{{Influx}}, "fields":["x"]""");
 
-        Assert.Equal(PayloadReader.MaxSamples, reader.Read(string.Concat(Enumerable.Repeat("m x=1\n", 5000))).Count);
-        Assert.Contains("more than 4096", reader.Fault.Why, StringComparison.Ordinal);
+        Assert.Equal(PayloadReader.MaxSamples, reader.Read(string.Concat(Enumerable.Repeat("m x=1\n", 70_000))).Count);
+        Assert.Contains("more than 65536", reader.Fault.Why, StringComparison.Ordinal);
     }
 }

@@ -220,7 +220,7 @@ public sealed class PayloadPropertyTests
     [Fact]
     public void A_message_above_the_largest_size_is_not_read() =>
         Assert.Contains(
-            "64 KiB",
+            "6 MiB",
             PayloadReaderTests.Read(new() { Fields = ["x"] }, "{\"x\":1}" + new string(' ', PayloadReader.LargestBytes)).Faults[""].Why,
             StringComparison.Ordinal
         );

@@ -47,7 +47,9 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
             var signal = isFast && !hasWindows ? RecordedBursts.SignalOf(rows) : null;
             var beside = signal is null || hasFields ? [] : LeaveOutBeside(signal, rows);
-            var settings = agent is not null ? early : WithSignal(WithStates(Assumed(name, FieldsOf(rows), isFast), rows), signal).With(request.Changes);
+            var settings = agent is not null
+                ? early
+                : WithSignal(WithStates(Assumed(name, FieldsOf(rows), isFast), rows), signal).With(request.Changes);
             var monitor = settings.ReadMonitor(settings.ReadDataset());
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
             var dataset = Playable(settings.ReadDataset());
@@ -120,7 +122,10 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var others = rows.Fields.Except(signal.Fields).ToList();
         rows.Keep(signal.Fields);
         return others is [var first, ..]
-            ? [$"Beside the bursts, these columns are left out: {RecordingRemarks.ListOf(others)}. Play them with --set 'fields=[\"{first}\"]'."]
+            ?
+            [
+                $"Beside the bursts, these columns are left out: {RecordingRemarks.ListOf(others)}. Play them with --set 'fields=[\"{first}\"]'.",
+            ]
             : [];
     }
 
@@ -133,7 +138,10 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
 
         // The rows have times, so with a rate the pause after a short burst would end its window.
         var draft = new DatasetDraft(assumed.Telemetry) { Signal = signal }.With(SignalSettings.Window(signal));
-        return assumed with { Telemetry = (draft.Settings.Window.Samples > signal.Samples ? draft : SignalSettings.WithRate(draft)).ToJson() };
+        return assumed with
+        {
+            Telemetry = (draft.Settings.Window.Samples > signal.Samples ? draft : SignalSettings.WithRate(draft)).ToJson(),
+        };
     }
 
     private static ReplaySettings WithStates(ReplaySettings assumed, RecordedRows rows)

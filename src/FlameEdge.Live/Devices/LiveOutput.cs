@@ -84,7 +84,17 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         return model switch
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
-            { Fields: not null } => Of(model with { Fields = null, States = null, Window = null, RateHz = null, Features = null, DatasetClasses = null }),
+            { Fields: not null } => Of(
+                model with
+                {
+                    Fields = null,
+                    States = null,
+                    Window = null,
+                    RateHz = null,
+                    Features = null,
+                    DatasetClasses = null,
+                }
+            ),
             { Classes: { Count: > 0 } classes } when classes.Take(classes.Count * 3 / 4).ToList() is var fewer => Of(
                 model with
                 {

@@ -100,7 +100,9 @@ internal sealed class SampleBytes
         bits = _isBigEndian ? bits << unused : BinaryPrimitives.ReverseEndianness(bits);
         if (_isFloat)
         {
-            return _width == sizeof(float) ? BitConverter.UInt32BitsToSingle((uint)(bits >> unused)) : BitConverter.UInt64BitsToDouble(bits);
+            return _width == sizeof(float)
+                ? BitConverter.UInt32BitsToSingle((uint)(bits >> unused))
+                : BitConverter.UInt64BitsToDouble(bits);
         }
 
         return _isSigned ? (long)bits >> unused : (long)(bits >> unused);

@@ -28,7 +28,9 @@ internal static class CsvValues
             && first.Distinct(StringComparer.Ordinal).Count() == first.Length;
         var names = hasHead ? first : NamesOf(first);
         var readings = lines.Skip(hasHead ? 1 : 0).Select(line => names.Zip(line, SeenValue.Of).ToList()).ToList();
-        return 2 * lines[^1].Count(IsValue) >= first.Length ? new("csv", readings) { FewestReadings = all.Length - (hasHead ? 1 : 0) } : null;
+        return 2 * lines[^1].Count(IsValue) >= first.Length
+            ? new("csv", readings) { FewestReadings = all.Length - (hasHead ? 1 : 0) }
+            : null;
     }
 
     private static bool IsValue(string cell) => ReadingValue.TimeOf(cell) is not null;

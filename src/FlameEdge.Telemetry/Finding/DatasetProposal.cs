@@ -41,7 +41,11 @@ internal sealed class DatasetProposal
         Describe(describer);
         Described = existing.Describe(describer);
         var packed = sources.Packed.Where(one => !IsUnpacked(one.Topic, one.Field)).DistinctBy(static one => one.Field);
-        var doubts = packed.Select(static one => one.Advice).Concat(unused.Notes).Concat(context.Descriptions.Doubts).Concat(sources.Doubts);
+        var doubts = packed
+            .Select(static one => one.Advice)
+            .Concat(unused.Notes)
+            .Concat(context.Descriptions.Doubts)
+            .Concat(sources.Doubts);
         Doubts = [.. doubts.Distinct(StringComparer.Ordinal)];
     }
 
@@ -142,13 +146,9 @@ internal sealed class DatasetProposal
             _ when IsIn(_read.Measured, source) || source is { Fields: [], States: [_, ..] } => source.Others.Where(static other =>
                 other.Why != FieldKinds.Text
             ),
-            { Fields: [] } when source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread or PackedSamples.Unread) is { } unread =>
-            [
-                unread with
-                {
-                    What = source.Name,
-                },
-            ],
+            { Fields: [] }
+                when source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread or PackedSamples.Unread)
+                    is { } unread => [unread with { What = source.Name }],
             { Fields: [] } => [new(source.Name, "measures nothing")],
             { IsLive: false } => [new(source.Name, "only a retained message")],
             _ => [],

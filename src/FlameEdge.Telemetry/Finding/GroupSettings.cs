@@ -78,13 +78,8 @@ internal static class GroupSettings
         Put(json, "devicesIn", first.DevicesIn is { } holder ? [holder] : [], isList: false);
         Put(json, "readingsIn", first.ReadingsIn is { } list ? [list] : [], isList: false);
         Put(json, "qualityField", first.QualityField is { } mark ? [mark] : [], isList: false);
-        var decodings = fields
-            .Select(name => (Name: name, Json: DecodingOf(group, name)))
-            .Where(static one => one.Json is not null);
-        if (
-            new JsonObject(decodings.Select(static one => KeyValuePair.Create(one.Name, one.Json))) is
-            { Count: > 0 } decode
-        )
+        var decodings = fields.Select(name => (Name: name, Json: DecodingOf(group, name))).Where(static one => one.Json is not null);
+        if (new JsonObject(decodings.Select(static one => KeyValuePair.Create(one.Name, one.Json))) is { Count: > 0 } decode)
         {
             json["decode"] = decode;
         }

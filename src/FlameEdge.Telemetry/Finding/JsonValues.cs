@@ -254,8 +254,13 @@ internal static class JsonValues
 
     // Fewer numbered members are channels, and plain numbers may be registers.
     private static List<SeenValue> NumberedSamples(string? path, JsonElement holder) =>
-        holder.GetPropertyCount() >= WindowSpec.MinForSpectra && SampleLists.Of(path, holder) is [var first, ..] samples
-        && (first.Samples > MaxRegisters || !first.Name.EndsWith(JsonPath.Every, StringComparison.Ordinal) || SignalNames.IsVibration(path ?? string.Empty))
+        holder.GetPropertyCount() >= WindowSpec.MinForSpectra
+        && SampleLists.Of(path, holder) is [var first, ..] samples
+        && (
+            first.Samples > MaxRegisters
+            || !first.Name.EndsWith(JsonPath.Every, StringComparison.Ordinal)
+            || SignalNames.IsVibration(path ?? string.Empty)
+        )
             ? samples
             : [];
 

@@ -47,7 +47,9 @@ internal sealed class KeptMessages(double firstSeconds)
         _lastSeconds = message.Seconds;
         Bytes += message.Payload.Length;
         var fewest = isTight && message.Payload.Length > UsualBytes / MinMessages ? 1 : MinMessages;
-        while ((_messages.Count > TopicSurvey.MaxMessages || (Bytes > UsualBytes && _messages.Count > fewest)) && (isTight || !MayBeParts()))
+        while (
+            (_messages.Count > TopicSurvey.MaxMessages || (Bytes > UsualBytes && _messages.Count > fewest)) && (isTight || !MayBeParts())
+        )
         {
             DropOldest();
         }

@@ -97,7 +97,10 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
             [.. channels.Select(static one => one.Rate).Distinct()]
         )
         {
-            Fewest = channels.Min(static one => one.Trace.Samples > 0 ? one.Trace.FewestSamples : one.Samples),
+            // The search may have kept too few messages of a sender to see that they are parts.
+            Fewest = channels
+                .Where(one => (one.Source.Parts is null) == (first.Source.Parts is null))
+                .Min(static one => one.Trace.Samples > 0 ? one.Trace.FewestSamples : one.Samples),
             IsOfReadings = first.Trace.Samples == 0,
             Parts = first.Source.Parts,
         };

@@ -20,9 +20,10 @@ internal sealed class SeenTopic
         var usual = all.GroupBy(static one => (one.Seen.Form, Columns: one.Seen.Form == "csv" ? one.Seen.Readings[0].Count : 0))
             .OrderBy(static form => form.Count())
             .Last();
-        _bursts = usual.All(static one => one.Seen.Readings.Count == 1) && usual.Key.Form is "json" or SeenMessage.Binary
-            ? SeenBursts.Of(topic, [.. usual.Select(static one => new SeenPart(one.Message, one.Seen.Readings[0]))], now)
-            : null;
+        _bursts =
+            usual.All(static one => one.Seen.Readings.Count == 1) && usual.Key.Form is "json" or SeenMessage.Binary
+                ? SeenBursts.Of(topic, [.. usual.Select(static one => new SeenPart(one.Message, one.Seen.Readings[0]))], now)
+                : null;
         var readings = _bursts switch
         {
             null => [.. usual.SelectMany(static one => one.Seen.Readings).TakeLast(SeenValue.MaxCount)],
@@ -30,7 +31,12 @@ internal sealed class SeenTopic
             _ => _bursts.Readings(),
         };
         _packed = new(shape.Rule, readings);
-        Advice = [.. _packed.Unknown.Select(one => (one.Key, PackedSamples.Advice(topic.Name, one.Key, one.Value.Decode, KeysOf(one.Value.Decode, one.Value.Samples))))];
+        Advice =
+        [
+            .. _packed.Unknown.Select(one =>
+                (one.Key, PackedSamples.Advice(topic.Name, one.Key, one.Value.Decode, KeysOf(one.Value.Decode, one.Value.Samples)))
+            ),
+        ];
         Seen = (usual.Key.Form, _bursts) switch
         {
             (SeenMessage.Binary, _) when _packed.Decode.Count > 0 => new("json", readings) { FewestReadings = 1 },
@@ -76,7 +82,8 @@ internal sealed class SeenTopic
             return new(seen.Form, [bytes]);
         }
 
-        var hasSamples = seen.Readings.Count >= SeenValue.MaxCount - 1 || seen.Readings.Exists(static one => one.Exists(SeenPart.IsCarrier));
+        var hasSamples =
+            seen.Readings.Count >= SeenValue.MaxCount - 1 || seen.Readings.Exists(static one => one.Exists(SeenPart.IsCarrier));
         return payload.Length <= LargestWithoutSamples || hasSamples
             ? seen
             : new($"larger than {LargestWithoutSamples >> 10} KiB, without samples", []);

@@ -147,7 +147,11 @@ internal sealed class SensorSources
             var device = string.Join('/', keys.Select(key => DeviceKeys.TextIn(reading, key)));
             repeats += previous.GetValueOrDefault(device)?.SequenceEqual(reading) == true ? 1 : 0;
             previous[device] = reading;
-            foreach (var value in reading.Select(SignalNames.WithoutHertz).Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name)))
+            foreach (
+                var value in reading
+                    .Select(SignalNames.WithoutHertz)
+                    .Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name))
+            )
             {
                 (traces.GetValueOrDefault(value.Name) ?? (traces[value.Name] = TraceOf(value.Name, described, product))).Add(device, value);
             }

@@ -31,7 +31,9 @@ internal static class SignalNames
         "fs sr odr sps rate samplerate samplingrate samplefreq samplingfreq samplefrequency samplingfrequency samplespersecond"
     );
     private static readonly HashSet<string> s_steps = Words.Set("dt sampleinterval samplinginterval sampleperiod samplingperiod");
-    private static readonly HashSet<string> s_layout = Words.Set("n len length size count samples range scale gain bits duration axes channels parts");
+    private static readonly HashSet<string> s_layout = Words.Set(
+        "n len length size count samples range scale gain bits duration axes channels parts"
+    );
 
     /// <summary>True for names such as <c>x</c> and <c>accel</c>, and for a column of triples.</summary>
     public static bool IsVibration(string name) =>
@@ -76,12 +78,19 @@ internal static class SignalNames
         };
 
     /// <summary>A measured rate with three digits, so that gateways agree.</summary>
-    public static double Rounded(double rate) => double.Parse(rate.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+    public static double Rounded(double rate) =>
+        double.Parse(rate.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     /// <summary>A rate such as <c>"odr": "3200Hz"</c> as a number; any other value as it is.</summary>
     public static SeenValue WithoutHertz(SeenValue value) =>
-        value.Number is null && value.Text.EndsWith("Hz", StringComparison.OrdinalIgnoreCase) && Words.Of(value.Name) is [.., var last] && s_rates.Contains(last)
-            ? value with { Number = ReadingValue.Of(value.Text[..^2]) }
+        value.Number is null
+        && value.Text.EndsWith("Hz", StringComparison.OrdinalIgnoreCase)
+        && Words.Of(value.Name) is [.., var last]
+        && s_rates.Contains(last)
+            ? value with
+            {
+                Number = ReadingValue.Of(value.Text[..^2]),
+            }
             : value;
 
     /// <summary>The samples a second that a nearly constant field gives; null for any other field.</summary>

@@ -111,7 +111,10 @@ internal sealed class TopicSurvey(string prefix)
                 return;
             }
 
-            Keep(name, new(message.Payload, _count++, seconds, message.IsRetained) { Topic = name == message.Topic ? null : message.Topic });
+            Keep(
+                name,
+                new(message.Payload, _count++, seconds, message.IsRetained) { Topic = name == message.Topic ? null : message.Topic }
+            );
             if (!message.IsRetained && _ids.Learn(name, seconds))
             {
                 Rename();
@@ -161,7 +164,10 @@ internal sealed class TopicSurvey(string prefix)
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
 
         // A small JSON message may have measurements beside its file.
-        if (media is not null && (message.Payload.Length > LargestBesideFile || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
+        if (
+            media is not null
+            && (message.Payload.Length > LargestBesideFile || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{')
+        )
         {
             return media.Content;
         }

@@ -140,13 +140,15 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         var count = isList ? list.Element.GetArrayLength() : items.Count();
         if (count is 0 or > PayloadReader.MaxSamples)
         {
-            var why = count == 0 ? $"is an empty array; {ReadingValue.Remedy}" : $"has more than {PayloadReader.MaxSamples} samples; send fewer";
+            var why =
+                count == 0 ? $"is an empty array; {ReadingValue.Remedy}" : $"has more than {PayloadReader.MaxSamples} samples; send fewer";
             reading.NoteUnreadable(field, $"field '{maker.Fields[field]}' {why}");
             return [double.NaN];
         }
 
         var values = GC.AllocateUninitializedArray<double>(count);
-        var arePlain = isList && _decoders[field] is null && (list.SamplePathStart == 0 || list.SamplePathStart > Paths[field]?.Text.Length);
+        var arePlain =
+            isList && _decoders[field] is null && (list.SamplePathStart == 0 || list.SamplePathStart > Paths[field]?.Text.Length);
         if (arePlain && NumberList.TryRead(JsonMarshal.GetRawUtf8Value(list.Element), values))
         {
             return values;

@@ -70,7 +70,10 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         try
         {
             payload.CopyTo(copy);
-            using var document = JsonDocument.Parse(copy.AsMemory(0, payload.Length), new() { MaxDepth = MaxDepth, AllowTrailingCommas = true });
+            using var document = JsonDocument.Parse(
+                copy.AsMemory(0, payload.Length),
+                new() { MaxDepth = MaxDepth, AllowTrailingCommas = true }
+            );
             ReadRoot(topic, document.RootElement, samples, ref room, faults);
             return true;
         }

@@ -154,8 +154,8 @@ public sealed class GatewayValueTests
     }
 
     [Theory]
-    [InlineData(4096, false)]
-    [InlineData(4097, true)]
+    [InlineData(65_536, false)]
+    [InlineData(65_537, true)]
     public void A_batch_with_too_many_items_is_reported(int count, bool isReported)
     {
         var intake = new PlayedIntake($"{Each}'fields':['a','b'],'readingsIn':'rows'");
@@ -165,7 +165,7 @@ public sealed class GatewayValueTests
             $"{{'rows':[{string.Join(',', Enumerable.Range(0, count).Select(static at => at % 2 == 0 ? "{'a':1}" : "{'b':2}"))}]}}"
         );
 
-        Assert.Equal(isReported, intake.Log.Exists(static line => line.Contains("more than 4096 samples", StringComparison.Ordinal)));
+        Assert.Equal(isReported, intake.Log.Exists(static line => line.Contains("more than 65536 samples", StringComparison.Ordinal)));
     }
 
     [Fact]

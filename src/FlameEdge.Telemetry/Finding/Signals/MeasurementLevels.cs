@@ -28,7 +28,8 @@ internal sealed class MeasurementLevels
         levels is [.., var word, Any] && (s_chunks.Contains(word) || s_parts.Contains(word)) ? levels.Length - 1 : null;
 
     /// <summary>The level with the id of a measurement, in a name from <see cref="NameOf"/>; null for none.</summary>
-    public static int? IdLevel(string[] levels) => Array.IndexOf(levels, Any) is >= 0 and var level && level != PartLevel(levels) ? level : null;
+    public static int? IdLevel(string[] levels) =>
+        Array.IndexOf(levels, Any) is >= 0 and var level && level != PartLevel(levels) ? level : null;
 
     /// <summary>The topic with <see cref="Any"/> at such levels.</summary>
     public string NameOf(string topic)
@@ -79,7 +80,10 @@ internal sealed class MeasurementLevels
 
         _first[key] = null;
         var pauses = ids.Zip(ids.Skip(1), static (before, after) => after.Seconds - before.Seconds).ToList();
-        return !isBack && pauses.Min() >= LeastPauseSeconds && pauses.Max() <= Spread * pauses.Min() && _learned.Add((levels[0], levels.Length, level));
+        return !isBack
+            && pauses.Min() >= LeastPauseSeconds
+            && pauses.Max() <= Spread * pauses.Min()
+            && _learned.Add((levels[0], levels.Length, level));
     }
 
     private bool IsId(string[] levels, int level) =>
@@ -98,6 +102,8 @@ internal sealed class MeasurementLevels
     {
         var before = level > 0 ? levels[level - 1] : string.Empty;
         return (s_devices.Contains(before) && levels[level].Any(char.IsAsciiDigit))
-            || (TopicWords.IsNumbered(levels[level]) && !s_gateways.Contains(before) && !Words.Of(levels[level]).Exists(s_gateways.Contains));
+            || (
+                TopicWords.IsNumbered(levels[level]) && !s_gateways.Contains(before) && !Words.Of(levels[level]).Exists(s_gateways.Contains)
+            );
     }
 }

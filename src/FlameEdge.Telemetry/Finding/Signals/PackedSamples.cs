@@ -29,7 +29,9 @@ internal sealed class PackedSamples
     public PackedSamples(ProductRule? rule, List<List<SeenValue>> readings)
     {
         var packed = readings.SelectMany(static reading => reading).Where(static value => value.Bytes > 0);
-        foreach (var same in packed.GroupBy(static value => value.Name, StringComparer.Ordinal).Take(TelemetryChecks.MaximumFields).ToList())
+        foreach (
+            var same in packed.GroupBy(static value => value.Name, StringComparer.Ordinal).Take(TelemetryChecks.MaximumFields).ToList()
+        )
         {
             var last = same.Last();
             var beside = readings.FindLast(reading => reading.Contains(last)) ?? [];
@@ -61,7 +63,11 @@ internal sealed class PackedSamples
     /// <summary>The value of a long text of base64 or hexadecimal digits; null for another value, and for a picture or a clip.</summary>
     public static SeenValue? Of(string name, JsonElement element)
     {
-        if (element.ValueKind != JsonValueKind.String || element.GetString() is not { Length: >= LeastPartBytes } text || text.Contains(' ', StringComparison.Ordinal))
+        if (
+            element.ValueKind != JsonValueKind.String
+            || element.GetString() is not { Length: >= LeastPartBytes } text
+            || text.Contains(' ', StringComparison.Ordinal)
+        )
         {
             return null;
         }
@@ -102,7 +108,11 @@ internal sealed class PackedSamples
         {
             var samples = reading.Find(value => value.Name == last.Name).Bytes / (axes * SampleBytes.WidthOf(type));
             reading.RemoveAll(value => value.Name == last.Name);
-            reading.AddRange(samples == 0 ? [] : decode.Select(entry => new SeenValue(entry.Key, string.Empty, 0.5) { Samples = samples, CrossesZero = true }));
+            reading.AddRange(
+                samples == 0
+                    ? []
+                    : decode.Select(entry => new SeenValue(entry.Key, string.Empty, 0.5) { Samples = samples, CrossesZero = true })
+            );
         }
     }
 
@@ -125,7 +135,9 @@ internal sealed class PackedSamples
                 ("axis", axes > 1 ? axis : null),
                 ("hex", packed.IsHexBytes ? true : null),
             ];
-            decode[name] = new JsonObject(keys.Where(static key => key.Value is not null).Select(static key => KeyValuePair.Create(key.Key, key.Value)));
+            decode[name] = new JsonObject(
+                keys.Where(static key => key.Value is not null).Select(static key => KeyValuePair.Create(key.Key, key.Value))
+            );
         }
 
         return decode;

@@ -38,7 +38,8 @@ internal static class PartNames
     }
 
     // Such as part, chunkIndex and packet_no.
-    private static bool IsNumber(string name) => WordsOf(name) is var words && words.Exists(s_parts.Contains) && IsMadeOf(words, s_parts, s_places);
+    private static bool IsNumber(string name) =>
+        WordsOf(name) is var words && words.Exists(s_parts.Contains) && IsMadeOf(words, s_parts, s_places);
 
     // Such as index and seq.
     private static bool IsPlace(string name) => WordsOf(name) is [var only] && s_places.Contains(only) && only is not ("id" or "current");
@@ -50,7 +51,8 @@ internal static class PartNames
         && (words is ["total" or "of"] || (words.Exists(static word => s_parts.Contains(word.TrimEnd('s'))) && !IsNumber(name)));
 
     // Such as burst and measurementId.
-    private static bool IsId(string name) => WordsOf(name) is var words && words.Exists(s_bursts.Contains) && IsMadeOf(words, s_bursts, s_ids);
+    private static bool IsId(string name) =>
+        WordsOf(name) is var words && words.Exists(s_bursts.Contains) && IsMadeOf(words, s_bursts, s_ids);
 
     private static bool IsMadeOf(List<string> words, HashSet<string> nouns, HashSet<string> others) =>
         words.TrueForAll(word => nouns.Contains(word) || others.Contains(word));

@@ -19,12 +19,15 @@ internal sealed class PartRuns
         var steps = devices.SelectMany(own => own.Zip(own.Skip(1), (before, after) => NumberOf(after) - NumberOf(before))).ToList();
 
         // Two parts that count up give the steps 1 and -1 in turn, so the first step of a burst decides.
-        CountsDown = steps.Count(static step => step == -1) > 2 * steps.Count(static step => step == 1) + (keys.Parts is null ? 0 : 1)
+        CountsDown =
+            steps.Count(static step => step == -1) > 2 * steps.Count(static step => step == 1) + (keys.Parts is null ? 0 : 1)
             || (keys is not { Id: null, IdLevel: null } && devices.Exists(own => RunsOf(own).Exists(IsFalling)));
         var hasStart = topic.FirstSeconds > BurstKeys.UsualPauseSeconds && topic.FirstSeconds == parts[0].Message.Seconds;
         foreach (var runs in devices.Select(RunsOf))
         {
-            Whole.AddRange(runs.Where((run, at) => IsWhole(run, hasStart || at > 0, at < runs.Count - 1 || run[^1].Message.Seconds < ended)));
+            Whole.AddRange(
+                runs.Where((run, at) => IsWhole(run, hasStart || at > 0, at < runs.Count - 1 || run[^1].Message.Seconds < ended))
+            );
             var pauses = runs.Zip(runs.Skip(1), static (before, after) => after[0].Message.Seconds - before[^1].Message.Seconds);
             ShortestPause = pauses.Append(ShortestPause).Min();
         }

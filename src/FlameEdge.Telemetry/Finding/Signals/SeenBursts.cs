@@ -104,14 +104,18 @@ internal sealed record SeenBursts(TelemetryBurst Keys, List<List<SeenPart>> Whol
     private static bool AreAlike(List<SeenPart> burst) =>
         burst.SkipLast(1).All(part => Names(part).SequenceEqual(Names(burst[0])))
         && Names(burst[^1]).All(Names(burst[0]).Contains)
-        && burst[0].Values.TrueForAll(value => SeenPart.IsCarrier(value) || ReadingValue.TimeOf(value.Text) is not null || IsSame(burst, value.Name))
+        && burst[0]
+            .Values.TrueForAll(value =>
+                SeenPart.IsCarrier(value) || ReadingValue.TimeOf(value.Text) is not null || IsSame(burst, value.Name)
+            )
         && burst.DistinctBy(static part => part.TextIn("axis") + part.TextIn("channel"), StringComparer.Ordinal).Count() == 1;
 
     private static IEnumerable<string> Names(SeenPart part) => part.Carriers.Select(static value => value.Name);
 
     // A time that all parts of a burst share, or a plain id that never comes again.
     private static string? IdOf(List<List<SeenPart>> whole) =>
-        whole[0][0]
+        whole[0]
+            [0]
             .Values.Where(value => FieldTrace.MayBeTime(value.Text) || (value.Name == "id" && whole.Count > 1))
             .Select(static value => value.Name)
             .FirstOrDefault(name =>
@@ -131,11 +135,13 @@ internal sealed record SeenBursts(TelemetryBurst Keys, List<List<SeenPart>> Whol
         burst.Zip(burst.Skip(1), static (before, after) => after.Message.Seconds - before.Message.Seconds).DefaultIfEmpty().Max();
 
     // A short last part has a value for each sample, such as x.0.
-    private static bool IsInCarrier(string name, SeenPart first) => Names(first).Any(list => name.StartsWith($"{list}.", StringComparison.Ordinal));
+    private static bool IsInCarrier(string name, SeenPart first) =>
+        Names(first).Any(list => name.StartsWith($"{list}.", StringComparison.Ordinal));
 
     private static SeenValue Joined(IEnumerable<SeenValue> same) =>
-        same.Aggregate(static (all, next) =>
-            SeenPart.IsCarrier(all) ? all with { Samples = all.Samples + next.Samples, Bytes = all.Bytes + next.Bytes } : all
+        same.Aggregate(
+            static (all, next) =>
+                SeenPart.IsCarrier(all) ? all with { Samples = all.Samples + next.Samples, Bytes = all.Bytes + next.Bytes } : all
         );
 
     // Such as the place of a part's first sample.

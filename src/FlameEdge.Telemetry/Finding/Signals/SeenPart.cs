@@ -21,5 +21,6 @@ internal sealed record SeenPart(SurveyedMessage Message, List<SeenValue> Values)
 
     /// <summary>True for a long list of numbers, and for bytes.</summary>
     public static bool IsCarrier(SeenValue value) =>
-        value.Bytes > 0 || (value.Samples > JsonValues.MaxPlaces && (!SignalNames.IsTable(value.Name) || SignalNames.MayBeSpectrum(value.Name)));
+        value.Bytes > 0
+        || (value.Samples > JsonValues.MaxPlaces && (!SignalNames.IsTable(value.Name) || SignalNames.MayBeSpectrum(value.Name)));
 }

@@ -61,16 +61,16 @@ public sealed class SurveyLimitTests
     public void Large_messages_are_kept_within_the_bound_which_is_reported()
     {
         var large = new byte[64 << 10];
-        _survey.Survey.Add(new("too/large", new byte[large.Length + 1]), 0);
+        _survey.Survey.Add(new("too/large", new byte[(6 << 20) + 1]), 0);
         for (var message = 0; message < 4000; message++)
         {
-            _survey.Survey.Add(new($"cam/{message % 1000}", large), 0);
+            _survey.Survey.Add(new($"cam/{message % 1500}", large), 0);
         }
 
         var (topics, skipped, limits) = _survey.Survey.Read();
 
         Assert.Equal(64 << 20, topics.SelectMany(static topic => topic.Messages).Sum(static message => message.Payload.Length));
-        Assert.Equal([new("too/large", "larger than 64 KiB")], skipped);
+        Assert.Equal([new("too/large", "larger than 6 MiB")], skipped);
         Assert.Contains("more than 64 MB", Assert.Single(limits), StringComparison.Ordinal);
     }
 

@@ -1,0 +1,72 @@
+using System.Text.Json;
+using FlameEdge.Models;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Cli.Tests.Replaying;
+
+/// <summary><c>watch --file</c> makes one window of each recorded burst, as <c>watch</c> does of a live one.</summary>
+[Trait("group", "all")]
+public sealed class RecordedBurstTests : Tool
+{
+    private const int Bursts = 12;
+
+    // Times in milliseconds are coarser than the samples.
+    [Theory]
+    [InlineData("ffffff")]
+    [InlineData("fff")]
+    public async Task Each_burst_is_a_window_with_a_spectrum(string fraction)
+    {
+        var result = await PlayAsync(static _ => 1024, fraction);
+
+        var dataset = result.GetProperty("settings").GetProperty("telemetry")[0];
+        Assert.Equal(Bursts, result.GetProperty("windows").GetInt32());
+        Assert.Equal("""["x"] {"samples":1024} ["mean","std","spectrum"] 3200""", Show(dataset, "fields", "window", "features", "rateHz"));
+        Assert.Contains("these columns are left out: rpm", result.GetProperty("notes").ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_burst_that_is_cut_off_is_dropped_and_joins_no_other()
+    {
+        var result = await PlayAsync(static burst => burst == 3 ? 700 : 1024);
+
+        Assert.Equal(Bursts - 1, result.GetProperty("windows").GetInt32());
+    }
+
+    [Fact]
+    public async Task Bursts_of_unequal_lengths_are_one_window_each()
+    {
+        var result = await PlayAsync(static burst => 1020 + burst);
+
+        Assert.Equal(Bursts, result.GetProperty("windows").GetInt32());
+        Assert.Equal("""{} {"samples":512}""", Show(result.GetProperty("settings").GetProperty("telemetry")[0], "burst", "window"));
+    }
+
+    [Fact]
+    public async Task A_window_of_the_user_divides_each_burst()
+    {
+        var result = await PlayAsync(static _ => 1024, "fff", "--set", "window.samples=500");
+
+        Assert.Equal(2 * Bursts, result.GetProperty("windows").GetInt32());
+    }
+
+    private static string Show(JsonElement dataset, params string[] keys) =>
+        string.Join(' ', keys.Select(key => dataset.GetProperty(key).GetRawText()));
+
+    private async Task<JsonElement> PlayAsync(Func<int, int> lengthOf, string fraction = "ffffff", params string[] options)
+    {
+        var random = new PortableRandom(5);
+        var format = $"yyyy-MM-ddTHH:mm:ss.{fraction}";
+        var lines =
+            from burst in Enumerable.Range(0, Bursts)
+            from sample in Enumerable.Range(0, lengthOf(burst))
+            let time = DateTime.UnixEpoch.AddYears(56).AddHours(burst).AddTicks(sample * TimeSpan.TicksPerSecond / 3200)
+            let text = time.ToString(format, System.Globalization.CultureInfo.InvariantCulture)
+            select FormattableString.Invariant($"{text}Z,{1480 + (burst % 3)},{random.NextDouble() - 0.5:F8}");
+        var file = Write("pump.csv", $"ts,rpm,x\n{string.Join('\n', lines)}");
+
+        var (code, output, error) = await Outcome.OfAsync(["watch", "--out", Folder, "--file", file, "--format", "json", .. options]);
+
+        Assert.True(code == ExitCode.Ok, error);
+        return JsonElement.Parse(output);
+    }
+}
