@@ -11,53 +11,64 @@ internal static class NumberList
 
     private static readonly double[] s_powers = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15];
 
-    /// <summary>Fills the values. Returns false if an item is no number, or does not fit a row.</summary>
-    /// <param name="list">A valid JSON list with its brackets.</param>
-    /// <param name="values">One for each item.</param>
+    /// <summary>Fills the values. Returns false unless the text is a JSON list of so many numbers, each of which fits a row.</summary>
+    /// <param name="list">Any bytes between an opening and a closing bracket, with these brackets.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool TryRead(ReadOnlySpan<byte> list, Span<double> values)
     {
-        var at = 1;
+        var at = 0;
         foreach (ref var value in values)
         {
-            while (list[at] is <= (byte)' ' or (byte)',')
-            {
-                at++;
-            }
-
-            var start = at;
-            var minus = Unsafe.BitCast<bool, byte>(list[at] == (byte)'-');
-            at += minus;
-            var whole = 0L;
-            var digits = ReadDigits(list, ref at, ref whole);
-            if (digits == 0)
+            if (at > 0 && list[at] != (byte)',')
             {
                 return false;
             }
 
-            var decimals = 0;
-            if (list[at] == (byte)'.')
+            var start = AfterSpace(list, at + 1);
+            var minus = Unsafe.BitCast<bool, byte>(list[start] == (byte)'-');
+            at = start + minus;
+            var whole = 0L;
+            var digits = ReadDigits(list, ref at, ref whole);
+            var hasPoint = list[at] == (byte)'.';
+            at += hasPoint ? 1 : 0;
+            var decimals = ReadDigits(list, ref at, ref whole);
+            if (digits == 0 || (digits > 1 && list[start + minus] == (byte)'0') || (hasPoint && decimals == 0))
             {
-                at++;
-                decimals = ReadDigits(list, ref at, ref whole);
+                return false;
             }
 
             if (digits + decimals <= ExactDigits && list[at] is not ((byte)'e' or (byte)'E'))
             {
                 // The signs of a signal are random, so a branch would be mispredicted for every second sample.
                 value = BitConverter.Int64BitsToDouble(BitConverter.DoubleToInt64Bits(whole / s_powers[decimals]) | ((long)minus << 63));
-                continue;
+            }
+            else
+            {
+                at += list[at..].IndexOfAnyExcept("eE+-0123456789"u8);
+                if (!TryParse(list[start..at], out value))
+                {
+                    return false;
+                }
             }
 
-            at += list[at..].IndexOfAny((byte)',', (byte)']');
-            value = double.Parse(list[start..at], NumberStyles.Float, CultureInfo.InvariantCulture);
-            if (ReadingValue.Fitting(value) is null)
-            {
-                return false;
-            }
+            at = AfterSpace(list, at);
         }
 
-        return true;
+        return at == list.Length - 1;
+    }
+
+    private static bool TryParse(ReadOnlySpan<byte> text, out double value) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && ReadingValue.Fitting(value) is not null;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int AfterSpace(ReadOnlySpan<byte> list, int at)
+    {
+        while (list[at] <= (byte)' ' && list[at] is (byte)' ' or (byte)'\t' or (byte)'\r' or (byte)'\n')
+        {
+            at++;
+        }
+
+        return at;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -51,7 +51,7 @@ internal static class SampleLists
 
     private static double[]? PlainNumbers(JsonElement list)
     {
-        var numbers = new double[Math.Min(list.GetArrayLength(), MaxItems)];
+        var numbers = new double[list.GetArrayLength() < MaxItems ? list.GetArrayLength() : 0];
         return numbers.Length > 0 && NumberList.TryRead(JsonMarshal.GetRawUtf8Value(list), numbers) ? numbers : null;
     }
 

@@ -13,6 +13,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
     private readonly JsonPath? _part = settings.Burst?.Part is { } name ? new(name) : null;
     private readonly JsonPath? _parts = settings.Burst?.Parts is { } name ? new(name) : null;
     private readonly JsonPath? _burstId = settings.Burst?.Id is { } name ? new(name) : null;
+    private bool? _readsWholeLists;
 
     /// <summary>The paths of the fields; null for one that has a topic of its own.</summary>
     public JsonPath?[] Paths { get; } =
@@ -29,6 +30,17 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
 
     /// <summary>The path of the class; null for none.</summary>
     public JsonPath? Label { get; } = settings.ClassField is { } name ? new(name) : null;
+
+    /// <summary>True if lists of numbers are only read as samples: no path names an item, and no entry of <c>decode</c> changes one.</summary>
+    public bool ReadsWholeLists =>
+        _readsWholeLists ??=
+            settings is { Decode: null, ReadingsIn: null, DevicesIn: null }
+            && !Paths
+                .Concat([.. Device, Mark, Time, Label, _part, _parts, _burstId])
+                .Any(static path => path?.Text.Split('.').Any(static level => level.All(char.IsAsciiDigit)) == true);
+
+    /// <summary>The lists that were cut out of the present message; null for none.</summary>
+    public LongLists? Lists { get; set; }
 
     /// <summary>A part of a device's name: a text or a number. Null for anything else.</summary>
     public static string? NameIn(JsonElement? found) =>
@@ -135,6 +147,11 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
 
     private double[] SamplesIn(JsonHit list, JsonElement item, Reading reading, int field)
     {
+        if (Lists?.Take(list.Element) is { } numbers)
+        {
+            return numbers;
+        }
+
         var isList = list.Element.ValueKind == JsonValueKind.Array;
         var items = NumberedKeys.ItemsOf(list.Element);
         var count = isList ? list.Element.GetArrayLength() : items.Count();

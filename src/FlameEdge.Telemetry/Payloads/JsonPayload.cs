@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
@@ -63,17 +62,13 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         return samples;
     }
 
-    // Parsing one of several values reads its text twice. Returns false if the message is not one value.
+    // Returns false if the message is not one value.
     private bool TryReadAsOne(string topic, ReadOnlySpan<byte> payload, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
     {
-        var copy = ArrayPool<byte>.Shared.Rent(payload.Length);
+        using var lists = _fields.Lists = new(payload, _fields.ReadsWholeLists);
         try
         {
-            payload.CopyTo(copy);
-            using var document = JsonDocument.Parse(
-                copy.AsMemory(0, payload.Length),
-                new() { MaxDepth = MaxDepth, AllowTrailingCommas = true }
-            );
+            using var document = JsonDocument.Parse(lists.Text, new() { MaxDepth = MaxDepth, AllowTrailingCommas = true });
             ReadRoot(topic, document.RootElement, samples, ref room, faults);
             return true;
         }
@@ -83,7 +78,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
         finally
         {
-            ArrayPool<byte>.Shared.Return(copy);
+            _fields.Lists = null;
         }
     }
 

@@ -125,6 +125,34 @@ public sealed class PackedSampleTests
     public void Other_items_of_a_list_are_read_as_single_values_are(string list, string samples) =>
         Assert.Equal([samples], new PlayedReader(new() { Fields = ["x"] }).Show($"{{\"x\":{list}}}"));
 
+    // A path with a number makes the reader leave all lists to the runtime's parser.
+    [Fact]
+    public void A_damaged_long_message_is_read_as_the_runtimes_parser_reads_it() =>
+        Gen.Select(Gen.Int[0, 9999], Gen.Char["0-+.eE,[]{}\"\\ \u0001x:"], Gen.Bool)
+            .Array[0, 2]
+            .Seeded()
+            .Sample(
+                changes =>
+                {
+                    var list = BurstSurvey.Noise(300);
+                    var message = $$"""{"a":"\"[{{list}}]","x":[{{list}}],"b":[[1,2],{"c":[3]}],"y":{"value":[{{list}}]},"t":5}""";
+                    foreach (var (place, letter, replaces) in changes)
+                    {
+                        var at = place % message.Length;
+                        message = message.Remove(at, replaces ? 1 : 0).Insert(at, $"{letter}");
+                    }
+
+                    string[] Show(string last) => new PlayedReader(new() { Fields = ["x", "x.*", "y", "t", last] }).Show(message);
+
+                    Assert.Equal(Show("none.0"), Show("none"));
+                },
+                iter: 3000
+            );
+
+    [Fact]
+    public void An_item_of_a_long_list_can_be_named() =>
+        Assert.Equal(["1999"], new PlayedReader(new() { Fields = ["x.1999"] }).Show($"{{\"x\":[{string.Join(',', Enumerable.Range(0, 2000))}]}}"));
+
     [Fact]
     public void Long_messages_may_follow_each_other()
     {
