@@ -21,9 +21,9 @@ internal sealed class KeptMessages(double firstSeconds)
     private long _count;
     private double _lastSeconds;
 
-    // When the last two runs began. A run is messages that follow each other closely, after a pause.
-    private double _run = double.PositiveInfinity;
-    private double _runBefore = double.PositiveInfinity;
+    // The first messages of the last two runs. A run is messages that follow each other closely, after a pause.
+    private (long Number, double Seconds)? _run;
+    private (long Number, double Seconds)? _runBefore;
 
     /// <summary>The messages, oldest first.</summary>
     public IReadOnlyCollection<SurveyedMessage> All => _messages;
@@ -39,7 +39,7 @@ internal sealed class KeptMessages(double firstSeconds)
     {
         if (message.Seconds - _lastSeconds > BurstKeys.UsualPauseSeconds)
         {
-            (_runBefore, _run) = (Math.Min(_run, message.Seconds), message.Seconds);
+            (_runBefore, _run) = (_run, (message.Number, message.Seconds));
         }
 
         _messages.Enqueue(message);
@@ -61,12 +61,13 @@ internal sealed class KeptMessages(double firstSeconds)
     public SurveyedTopic ToTopic(string name) =>
         new(name, firstSeconds, [.. _messages])
         {
+            FollowsPause = _messages.Peek().Number == _run?.Number || _messages.Peek().Number == _runBefore?.Number,
             MeanPause = _lastSeconds - firstSeconds is >= BurstSeconds and var span ? span / (_count - 1) : null,
         };
 
     private bool MayBeParts() =>
-        _messages.Peek().Seconds >= _runBefore
-        && _lastSeconds - _run <= LongestRunSeconds
+        _messages.Peek().Number >= (_runBefore ?? _run)?.Number
+        && _lastSeconds - _run?.Seconds <= LongestRunSeconds
         && Bytes / _messages.Count >= LeastPartBytes
         && Bytes <= MaxPartsBytes
         && _messages.Count <= MaxParts;

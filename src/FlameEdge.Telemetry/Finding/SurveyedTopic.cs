@@ -9,6 +9,9 @@ internal sealed record SurveyedTopic(string Name, double FirstSeconds, SurveyedM
     /// <summary>The mean seconds between all its messages, also those that were not kept; null if they came within a moment.</summary>
     public double? MeanPause { get; init; }
 
+    /// <summary>True if the topic was silent before the first of these messages, so that this may begin a burst.</summary>
+    public bool FollowsPause { get; init; }
+
     /// <summary>True if a message has arrived that is not a retained message.</summary>
     public bool IsLive => !Messages[^1].IsRetained;
 }

@@ -56,7 +56,7 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
     public void NoteId(string device, (string Key, string Text)? id, PayloadFaults faults)
     {
         _idsLeft--;
-        if (id is not var (key, text))
+        if (id is not var (key, text) || key == settings.Burst?.Part || key == settings.Burst?.Id)
         {
             return;
         }

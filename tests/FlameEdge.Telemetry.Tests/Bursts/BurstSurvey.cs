@@ -83,6 +83,7 @@ internal sealed class BurstSurvey
             now = seconds;
         }
 
+        intake.Pass(11);
         return intake;
     }
 }

@@ -18,11 +18,11 @@ internal sealed class PartRuns
         var devices = parts.GroupBy(part => string.Join('/', names.Select(part.TextIn)), StringComparer.Ordinal).ToList();
         var steps = devices.SelectMany(own => own.Zip(own.Skip(1), (before, after) => NumberOf(after) - NumberOf(before))).ToList();
 
-        // Two parts that count up give the steps 1 and -1 in turn, so the first step of a burst decides.
+        // Bursts of two parts that count up give the steps 1 and -1 in turn.
         CountsDown =
             steps.Count(static step => step == -1) > 2 * steps.Count(static step => step == 1) + (keys.Parts is null ? 0 : 1)
             || (keys is not { Id: null, IdLevel: null } && devices.Exists(own => RunsOf(own).Exists(IsFalling)));
-        var hasStart = topic.FirstSeconds > BurstKeys.UsualPauseSeconds && topic.FirstSeconds == parts[0].Message.Seconds;
+        var hasStart = topic.FollowsPause && topic.Messages[0].Number == parts[0].Message.Number;
         foreach (var runs in devices.Select(RunsOf))
         {
             Whole.AddRange(
