@@ -18,9 +18,17 @@ internal static class ChangeQuestion
         var before = NumberWords.Of(change.Before, digits);
         var after = terms.Captions.WithUnit(NumberWords.Of(change.After, digits), value);
         var reason = new LiveReason(value, Shown(change.After), [Shown(change.Low), Shown(change.High)]);
+        var words = $"went from {before} to {after}";
+        if (BandWords.IsBand(value))
+        {
+            var strength = BandWords.Strength(change.After, change.Before);
+            reason = reason with { Text = $"{name} is {strength} as before" };
+            words = $"became {strength}";
+        }
+
         return new(id, change.From, "unusual", 0, terms.AllClasses, [AlarmWords.Named(reason, terms)])
         {
-            Text = $"{name} went from {before} to {after} at {Clock(change.From, terms.Zone)}",
+            Text = $"{name} {words} at {Clock(change.From, terms.Zone)}",
         };
     }
 

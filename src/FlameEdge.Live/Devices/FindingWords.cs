@@ -8,7 +8,7 @@ internal static class FindingWords
 {
     private const int FewestDigits = 3;
 
-    /// <summary>Returns a text such as <c>gearOil is 58, expected 52 from power and gearBearing</c>; null for <c>range</c>.</summary>
+    /// <summary>Returns a text such as <c>gearOil is 58, expected 52 from power and gearBearing</c>; null for the usual words.</summary>
     public static string? Of(Finding finding, MonitorRules terms)
     {
         var name = ValueChoice.FieldOf(terms.ShownName(finding.Value));
@@ -16,6 +16,7 @@ internal static class FindingWords
         var expected = finding.Expected ?? 0;
         return finding.Check switch
         {
+            not Check.Stuck when BandWords.IsBand(finding.Value) && double.IsFinite(finding.Is) => OfBand(name, finding, terms),
             Check.Stuck => $"{name} has been {Numbers(unit, finding.Is)[0]} for {TimeWords.Of(finding.Stillness.Lasted)}, "
                 + $"otherwise at most {TimeWords.Of(finding.Stillness.Longest)}",
             Check.Relation or Check.Far when Numbers(unit, finding.Is, expected) is var texts =>
@@ -34,6 +35,21 @@ internal static class FindingWords
                             : $": it is {texts[0]}, expected {texts[1]}{Sources(finding, terms)}"
                     ),
             _ => null,
+        };
+    }
+
+    private static string OfBand(string name, Finding finding, MonitorRules terms)
+    {
+        var strength = BandWords.Strength(finding.Is, finding.Expected ?? (finding.Low + finding.High) / 2);
+        return finding.Check switch
+        {
+            Check.Relation or Check.Far => $"{name} is {strength} as expected{Sources(finding, terms)}",
+            Check.Jump => $"{name} has suddenly become {strength}",
+            Check.Clock => $"{name} is {strength} as usual at this hour",
+            Check.Week => $"{name} is {strength} as usual on {finding.Day}s at this hour",
+            Check.Drift => $"{name} {(finding.Is > finding.Expected ? "rises" : "falls")} steadily: it is {strength} as "
+                + (finding.From.Count == 0 ? "three weeks ago" : $"expected{Sources(finding, terms)}"),
+            _ => $"{name} is {strength} as usual",
         };
     }
 

@@ -88,8 +88,8 @@ public sealed class SpectrumTests
         Assert.Equal(text, MovedValues.Of([value], [9], rateHz));
 
     [Theory]
-    [InlineData(3200.0, "x spectrum 200-300 Hz went")]
-    [InlineData(null, "x spectrum 3/16 went")]
+    [InlineData(3200.0, "x spectrum 200-300 Hz became 10 times as strong at")]
+    [InlineData(null, "x spectrum 3/16 became 10 times as strong at")]
     public void A_question_has_hertz_only_with_a_rate_and_keeps_the_stored_name(double? rateHz, string start)
     {
         var rules = MonitorRules.Of(new(), new() { RateHz = rateHz });

@@ -151,7 +151,10 @@ public sealed class PackedSampleTests
 
     [Fact]
     public void An_item_of_a_long_list_can_be_named() =>
-        Assert.Equal(["1999"], new PlayedReader(new() { Fields = ["x.1999"] }).Show($"{{\"x\":[{string.Join(',', Enumerable.Range(0, 2000))}]}}"));
+        Assert.Equal(
+            ["1999"],
+            new PlayedReader(new() { Fields = ["x.1999"] }).Show($"{{\"x\":[{string.Join(',', Enumerable.Range(0, 2000))}]}}")
+        );
 
     [Fact]
     public void Long_messages_may_follow_each_other()

@@ -200,7 +200,10 @@ internal sealed class LevelAcceptance(
         var now = terms.Captions.WithUnit(NumberWords.Of(after, digits), reason.Value);
         var hint = reason.Value == ValueChoice.FieldOf(reason.Value) ? null : UnitChange.WordsOf(OldLevelOf(reason), after);
         var name = ValueChoice.FieldOf(terms.ShownName(reason.Value));
-        return $"{name} went from {NumberWords.Of(OldLevelOf(reason), digits)} to {now}{hint}, " + "and the new level now counts as usual";
+        var change = BandWords.IsBand(reason.Value)
+            ? $"became {BandWords.Strength(after, OldLevelOf(reason))}"
+            : $"went from {NumberWords.Of(OldLevelOf(reason), digits)} to {now}{hint}";
+        return $"{name} {change}, and the new level now counts as usual";
     }
 
     private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason reason, double? level, DateTimeOffset utc)
