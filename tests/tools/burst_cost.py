@@ -89,11 +89,12 @@ def seconds_of(process):
 
 
 def measure_time(send, agent, other):
-    send(1500, 0.02)
-    for _ in range(5):
+    # The pace leaves room on a busy machine. A program that fell behind would seem cheap.
+    send(1000, 0.1)
+    for _ in range(3):
         before = seconds_of(agent), seconds_of(other)
-        send(500, 0.02)
-        own, theirs = (2 * (seconds_of(one) - start) for one, start in zip((agent, other), before, strict=True))
+        send(250, 0.1)
+        own, theirs = (4 * (seconds_of(one) - start) for one, start in zip((agent, other), before, strict=True))
         print(f"a burst: agent {own:.2f} ms, json and NumPy {theirs:.2f} ms, ratio {own / theirs:.2f}", flush=True)
 
 

@@ -10,17 +10,18 @@ public sealed class RecordedBurstTests : Tool
 {
     private const int Bursts = 12;
 
-    // Times in milliseconds are coarser than the samples.
+    // Times in milliseconds give the 320 ms of a burst only to one part in 320.
     [Theory]
-    [InlineData("ffffff")]
-    [InlineData("fff")]
-    public async Task Each_burst_is_a_window_with_a_spectrum(string fraction)
+    [InlineData("ffffff", 0)]
+    [InlineData("fff", 10)]
+    public async Task Each_burst_is_a_window_with_a_spectrum(string fraction, double tolerance)
     {
         var result = await PlayAsync(static _ => 1024, fraction);
 
         var dataset = result.GetProperty("settings").GetProperty("telemetry")[0];
         Assert.Equal(Bursts, result.GetProperty("windows").GetInt32());
-        Assert.Equal("""["x"] {"samples":1024} ["mean","std","spectrum"] 3200""", Show(dataset, "fields", "window", "features", "rateHz"));
+        Assert.Equal("""["x"] {"samples":1024} ["mean","std","spectrum"]""", Show(dataset, "fields", "window", "features"));
+        Assert.Equal(3200, dataset.GetProperty("rateHz").GetDouble(), tolerance);
         Assert.Contains("these columns are left out: rpm", result.GetProperty("notes").ToString(), StringComparison.Ordinal);
     }
 
