@@ -15,7 +15,7 @@ public sealed class TelemetryBurst
     /// <summary>Field with the count of a burst's parts. Without it, a burst is whole when it fills the window.</summary>
     public string? Parts { get; set; }
 
-    /// <summary>Field that is equal in the parts of one burst, and differs in the next. Numbered parts may then come in any order.</summary>
+    /// <summary>Field that is equal only in the parts of one burst. Numbered parts may then come in any order.</summary>
     public string? Id { get; set; }
 
     /// <summary>Level of the topic with such an id, in place of <see cref="Id"/>.</summary>

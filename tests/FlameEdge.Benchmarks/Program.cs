@@ -27,6 +27,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 // A name in brackets is a long test: ./test long NAME runs the mode. Without a mode these are BenchmarkDotNet's own arguments.
 //   algorithms DATA FOLDER [FAMILY…]             accuracy by round of every optimizer, mode, rule, selector (algorithm-figures)
+//   bursts FILE                                  what a message of 3 x 8192 samples costs a dataset (tests/tools/burst_cost.py)
 //   canoe STREAMS DATA [DATASET…]                stored streams against their bands (canoe-bands)
 //   canoe-difficulty NOISE…                      what the isolated learner converges to on generated sensors (docs/canoe.md)
 //   canoe-labels TOOL DATA PAIRS [WAY…]          the model that a site leaves with few labels, beside its rivals (canoe-labels)
@@ -130,6 +131,8 @@ static async Task<int?> SpeedAsync(string[] args)
             return ModuleMemory.Measure(Console.Out, file) ? 0 : 1;
         case ["predicting", .. var rest]:
             return await PredictionSpeed.RunAsync(Console.Out, Number(rest, 0, 301)) ? 0 : 1;
+        case ["bursts", var file]:
+            return BurstFigures.Run(file, Console.Out) ? 0 : 1;
         case ["tree-speed", .. var rest]:
             TreeSpeed.Run(Console.Out, rest is [] ? [100_000, 1_000_000] : [.. rest.Select(rows => Number([rows], 0, 0))]);
             return 0;

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """What bursts of 3 x 8192 samples from 100 sensors cost a gateway. Needs NumPy and mosquitto, and runs on Linux.
 
-burst_cost.py time PORT AGENT          processor time of a burst: in flame-edge-agent, and with json and NumPy
+burst_cost.py time BENCHMARKS          processor time from a message to its features, and the same with json and NumPy
 burst_cost.py memory PORT PROGRAM [M]  peak memory of flame-edge-agent or flame-edge watch in M minutes, with a burst a minute each
 """
 
@@ -47,66 +47,51 @@ def connect(port, name):
     return line
 
 
-def peer(port):
-    """Receives each burst and computes the agent's features. It does not judge or store them."""
-    line = connect(port, "peer")
-    line.sendall(packet(0x82, b"\0\1" + text(DATASET["filter"]) + b"\0"))
-    stream = line.makefile("rb")
-    while kind := stream.read(1):
-        size, shift = 0, 0
-        while True:
-            digit = stream.read(1)[0]
-            size, shift = size | (digit & 127) << shift, shift + 7
-            if digit < 128:
-                break
-        body = stream.read(size)
-        if kind[0] >> 4 == 3:
-            message = json.loads(body[2 + int.from_bytes(body[:2], "big") :])
-            samples = np.array([message[axis] for axis in "xyz"])
-            mean = samples.mean(axis=1, keepdims=True)
-            power = np.abs(np.fft.rfft(samples - mean)[:, :-1] / SAMPLES) ** 2
-            np.hstack([mean, samples.std(axis=1, keepdims=True), np.log10(power.reshape(3, BANDS, -1).sum(axis=2))])
+def messages(count):
+    """The ends of so many messages, after their times."""
+    draw = np.random.default_rng(1)
+    axes = [{axis: draw.normal(axis == "z", 0.05, SAMPLES).round(4).tolist() for axis in "xyz"} for _ in range(count)]
+    return [json.dumps({"fs": RATE, **one}, separators=(",", ":"))[1:].encode() for one in axes]
 
 
-def sender(port):
-    line, draw = connect(port, "sensors"), np.random.default_rng(1)
-    axes = [{axis: draw.normal(axis == "z", 0.05, SAMPLES).round(4).tolist() for axis in "xyz"} for _ in range(23)]
-    ends = [json.dumps(one, separators=(",", ":"))[1:].encode() for one in axes]
-
-    def send(count, pause):
-        start = time.monotonic()
-        for number in range(count):
-            head = f'{{"ts":{int(time.time() * 1000)},"fs":{RATE},'.encode()
-            line.sendall(packet(0x30, text(f"plant/pump-{number % SENSORS}/vib") + head + ends[draw.integers(len(ends))]))
-            time.sleep(max(0, start + (number + 1) * pause - time.monotonic()))
-
-    return send
+def features(message):
+    values = json.loads(message)
+    samples = np.array([values[axis] for axis in "xyz"])
+    mean = samples.mean(axis=1, keepdims=True)
+    power = np.abs(np.fft.rfft(samples - mean)[:, :-1] / SAMPLES) ** 2
+    return np.hstack([mean, samples.std(axis=1, keepdims=True), np.log10(power.reshape(3, BANDS, -1).sum(axis=2))])
 
 
-def seconds_of(process):
-    user, system = Path(f"/proc/{process.pid}/stat").read_text().rsplit(")", 1)[1].split()[11:13]
-    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+def measure_time(benchmarks):
+    ends = messages(20)
+    with tempfile.NamedTemporaryFile() as file:
+        file.write(b"\n".join(ends))
+        file.flush()
+        for _ in range(3):
+            own = float(subprocess.run(["dotnet", benchmarks, "bursts", file.name], check=True, capture_output=True).stdout)
+            turns = []
+            for _ in range(5):
+                start = time.process_time()
+                for end in 5 * ends:
+                    features(b'{"ts":1772409600000,' + end)
+                turns.append(1000 * (time.process_time() - start) / (5 * len(ends)))
+            theirs = np.median(turns)
+            print(f"a burst: FlameEdge {own:.2f} ms, json and NumPy {theirs:.2f} ms, ratio {own / theirs:.2f}", flush=True)
 
 
-def measure_time(send, agent, other):
-    # The pace leaves room on a busy machine. A program that fell behind would seem cheap.
-    send(1000, 0.1)
-    for _ in range(3):
-        before = seconds_of(agent), seconds_of(other)
-        send(250, 0.1)
-        own, theirs = (4 * (seconds_of(one) - start) for one, start in zip((agent, other), before, strict=True))
-        print(f"a burst: agent {own:.2f} ms, json and NumPy {theirs:.2f} ms, ratio {own / theirs:.2f}", flush=True)
+def send_minutes(port, program, minutes):
+    line, ends, start = connect(port, "sensors"), messages(23), time.monotonic()
+    for number in range(minutes * SENSORS):
+        head = f'{{"ts":{int(time.time() * 1000)},'.encode()
+        line.sendall(packet(0x30, text(f"plant/pump-{number % SENSORS}/vib") + head + ends[number % len(ends)]))
+        time.sleep(max(0, start + (number + 1) * 60 / SENSORS - time.monotonic()))
+        if (number + 1) % SENSORS == 0:
+            status = dict(row.split(":", 1) for row in Path(f"/proc/{program.pid}/status").read_text().splitlines())
+            now, peak = (int(status[key].split()[0]) * 1024 / 1e6 for key in ("VmRSS", "VmHWM"))
+            print(f"minute {(number + 1) // SENSORS}: {now:.0f} MB, peak {peak:.0f} MB", flush=True)
 
 
-def measure_memory(send, program, minutes):
-    for minute in range(minutes):
-        send(SENSORS, 60 / SENSORS)
-        status = dict(line.split(":", 1) for line in Path(f"/proc/{program.pid}/status").read_text().splitlines())
-        now, peak = (int(status[key].split()[0]) * 1024 / 1e6 for key in ("VmRSS", "VmHWM"))
-        print(f"minute {minute + 1}: {now:.0f} MB, peak {peak:.0f} MB", flush=True)
-
-
-def main(mode, port, program, minutes="7"):
+def measure_memory(port, program, minutes="7"):
     started, port, program = [], int(port), str(Path(program).resolve())
     with tempfile.TemporaryDirectory() as folder:
 
@@ -123,10 +108,7 @@ def main(mode, port, program, minutes="7"):
             start("mosquitto", "-c", "broker.conf")
             time.sleep(1)
             gateway = start(program, *words, "--name", "gw", "--broker", f"mqtt://127.0.0.1:{port}")
-            if mode == "time":
-                measure_time(sender(port), gateway, start(sys.executable, str(Path(__file__).resolve()), "peer", str(port)))
-            else:
-                measure_memory(sender(port), gateway, int(minutes))
+            send_minutes(port, gateway, int(minutes))
         finally:
             for process in reversed(started):
                 process.kill()
@@ -134,7 +116,4 @@ def main(mode, port, program, minutes="7"):
 
 
 if __name__ == "__main__":
-    if sys.argv[1] == "peer":
-        peer(int(sys.argv[2]))
-    else:
-        main(*sys.argv[1:])
+    {"time": measure_time, "memory": measure_memory}[sys.argv[1]](*sys.argv[2:])

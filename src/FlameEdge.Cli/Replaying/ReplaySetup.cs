@@ -124,7 +124,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         return others is [var first, ..]
             ?
             [
-                $"Beside the bursts, these columns are left out: {RecordingRemarks.ListOf(others)}. Play them with --set 'fields=[\"{first}\"]'.",
+                $"Beside the bursts, these columns are left out: {RecordingRemarks.ListOf(others)}. "
+                    + $"Play them with --set 'fields=[\"{first}\"]'.",
             ]
             : [];
     }

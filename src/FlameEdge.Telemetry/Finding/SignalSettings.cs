@@ -103,7 +103,9 @@ internal static class SignalSettings
     }
 
     private static bool HasUnequalBursts(RawSignal signal) =>
-        signal is { IsUneven: true, IsOfReadings: false, Pause: not < BurstSeconds } && Room * signal.Fewest >= MinSamples;
+        signal is { IsUneven: true, IsOfReadings: false, Pause: not < BurstSeconds }
+        && Room * signal.Fewest >= MinSamples
+        && 2 * signal.Fewest >= signal.Samples;
 
     // A window of one message never joins two bursts.
     private static int LengthOf(RawSignal signal)

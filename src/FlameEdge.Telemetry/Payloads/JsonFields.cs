@@ -31,7 +31,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
     /// <summary>The path of the class; null for none.</summary>
     public JsonPath? Label { get; } = settings.ClassField is { } name ? new(name) : null;
 
-    /// <summary>True if lists of numbers are only read as samples: no path names an item, and no entry of <c>decode</c> changes one.</summary>
+    /// <summary>True if lists of numbers are only read whole: no path names an item, and nothing is decoded.</summary>
     public bool ReadsWholeLists =>
         _readsWholeLists ??=
             settings is { Decode: null, ReadingsIn: null, DevicesIn: null }

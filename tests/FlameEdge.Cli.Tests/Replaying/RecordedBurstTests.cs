@@ -50,6 +50,20 @@ public sealed class RecordedBurstTests : Tool
         Assert.Equal(2 * Bursts, result.GetProperty("windows").GetInt32());
     }
 
+    [Fact]
+    public async Task A_stream_with_gaps_has_no_bursts()
+    {
+        var lines =
+            from row in Enumerable.Range(0, 3000)
+            where row is not ((>= 700 and < 800) or (>= 1900 and < 2000))
+            select FormattableString.Invariant($"{1_767_571_200_000 + (20L * row)},{Math.Sin(row)}");
+
+        var file = Write("fan.csv", $"ts,x\n{string.Join('\n', lines)}");
+        var (_, output, _) = await Outcome.OfAsync(["watch", "--out", Folder, "--file", file, "--format", "json"]);
+
+        Assert.Equal(2800 / 20, JsonElement.Parse(output).GetProperty("windows").GetInt32());
+    }
+
     private static string Show(JsonElement dataset, params string[] keys) =>
         string.Join(' ', keys.Select(key => dataset.GetProperty(key).GetRawText()));
 

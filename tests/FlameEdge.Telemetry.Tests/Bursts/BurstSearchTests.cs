@@ -218,6 +218,7 @@ public sealed class BurstSearchTests
 
     [Theory]
     [InlineData("p/@/measure/#/done", 1, "p/+/measure/+/done")]
+    [InlineData("p/@/burst/#", 1, "p/+/burst/+")]
     [InlineData("p/@/#", 5, "p/+/+")]
     public void The_id_of_a_measurement_makes_no_device(string topic, int bursts, string filter)
     {

@@ -11,7 +11,6 @@ internal static class RecordedBursts
 {
     // The first bursts show the length and the rate.
     private const int MaxBursts = 32;
-    private const int MaxRows = 1 << 20;
 
     // A machine that a logger reads each second while it runs sends no bursts.
     private const double LeastRateHz = 10;
@@ -31,7 +30,10 @@ internal static class RecordedBursts
         var whole = runs.FindAll(run => areEqual ? run.Count == usual : 2 * run.Count > usual);
         var seconds = whole.Sum(static run => run.Seconds);
         var steps = whole.Sum(static run => run.Count - 1);
-        if (usual is < WindowSpec.MinForSpectra or > WindowChecks.MaximumSamples || steps < LeastRateHz * seconds)
+
+        // Unequal runs with short pauses are a stream that has gaps.
+        var areBursts = areEqual || whole.Sum(static run => run.PauseSeconds) > seconds;
+        if (!areBursts || usual < WindowSpec.MinForSpectra || steps < LeastRateHz * seconds)
         {
             return null;
         }
@@ -60,17 +62,23 @@ internal static class RecordedBursts
     {
         var open = new Run?[rows.Devices.Count];
         List<Run> runs = [];
-        var count = 0;
         foreach (var row in rows.Read())
         {
             if (open[row.Device] is { } last && (row.Time - last.Last).TotalSeconds > BurstKeys.UsualPauseSeconds)
             {
+                last.PauseSeconds = (row.Time - last.Last).TotalSeconds;
                 runs.Add(last);
                 open[row.Device] = null;
             }
 
-            (open[row.Device] ??= new(row)).Add(row);
-            if (runs.Count == Math.Max(MaxBursts, open.Length) || ++count == MaxRows * Math.Min(open.Length, MaxBursts))
+            var run = open[row.Device] ??= new(row);
+            run.Add(row);
+            if (run.Count > WindowChecks.MaximumSamples)
+            {
+                return [];
+            }
+
+            if (runs.Count == Math.Max(MaxBursts, open.Length))
             {
                 return runs;
             }
@@ -87,6 +95,8 @@ internal static class RecordedBursts
         public int Count { get; private set; }
 
         public DateTimeOffset Last { get; private set; }
+
+        public double PauseSeconds { get; set; }
 
         public double Seconds => (Last - first.Time).TotalSeconds;
 

@@ -88,7 +88,7 @@ internal sealed class MeasurementLevels
 
     private bool IsId(string[] levels, int level) =>
         s_bursts.Contains(levels[level - 1])
-            ? IsNumber(levels[level]) || OneTimeIds.IsLongId(levels[level])
+            ? (IsNumber(levels[level]) && FollowsDevice(levels, level)) || OneTimeIds.IsLongId(levels[level])
             : OneTimeIds.MayBe(levels[level])
                 && FollowsDevice(levels, level)
                 && (s_measurements.Contains(levels[level - 1]) || _learned.Contains((levels[0], levels.Length, level)));
