@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 
@@ -9,6 +10,7 @@ internal static class NumberList
     // Whole numbers of so many digits, and their powers of ten, are exact doubles. So one division rounds correctly.
     private const int ExactDigits = 15;
 
+    private static readonly SearchValues<byte> s_rest = SearchValues.Create("eE+-0123456789"u8);
     private static readonly double[] s_powers = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15];
 
     /// <summary>Fills the values. Returns false unless the text is a JSON list of so many numbers, each of which fits a row.</summary>
@@ -44,7 +46,7 @@ internal static class NumberList
             }
             else
             {
-                at += list[at..].IndexOfAnyExcept("eE+-0123456789"u8);
+                at += list[at..].IndexOfAnyExcept(s_rest);
                 if (!TryParse(list[start..at], out value))
                 {
                     return false;
