@@ -1,5 +1,5 @@
 using System.Text;
-using FlameEdge.Telemetry;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using Microsoft.Extensions.Time.Testing;
 
