@@ -1,5 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;

@@ -1,5 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

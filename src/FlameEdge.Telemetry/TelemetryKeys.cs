@@ -1,6 +1,5 @@
 using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

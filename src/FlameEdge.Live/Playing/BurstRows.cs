@@ -1,6 +1,5 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 
 namespace FlameEdge.Live.Playing;
 

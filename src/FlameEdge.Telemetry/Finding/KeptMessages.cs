@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Bursts;
-
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>The latest messages of one topic in a survey.</summary>

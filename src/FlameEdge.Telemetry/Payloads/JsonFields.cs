@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;

@@ -1,6 +1,5 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 

@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Bursts;
-
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
-using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
 

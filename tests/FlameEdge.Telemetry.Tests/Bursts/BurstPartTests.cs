@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using CsCheck;
 using FlameEdge.Channels;
-using FlameEdge.Telemetry.Bursts;
+using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Telemetry.Readings;
 

@@ -3,7 +3,6 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Text.Json;
 using CsCheck;
-using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry.Bursts;

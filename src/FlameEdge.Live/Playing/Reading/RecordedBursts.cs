@@ -1,6 +1,5 @@
 using System.Globalization;
 using FlameEdge.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 using FlameEdge.Telemetry.Finding;
 using FlameEdge.Topology;
 

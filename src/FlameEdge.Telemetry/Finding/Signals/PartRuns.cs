@@ -1,5 +1,5 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Telemetry.Finding.Signals;
 

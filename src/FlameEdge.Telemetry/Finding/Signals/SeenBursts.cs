@@ -1,5 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Bursts;
 
 namespace FlameEdge.Telemetry.Finding.Signals;
 

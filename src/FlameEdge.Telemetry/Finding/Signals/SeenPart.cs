@@ -1,4 +1,4 @@
-using FlameEdge.Telemetry.Bursts;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Telemetry.Finding.Signals;
 

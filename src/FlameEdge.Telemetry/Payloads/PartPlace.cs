@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry.Bursts;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>The place of a message in its burst. Each value is null if the settings or the message lack it.</summary>
 /// <param name="Number">The number of the part.</param>

@@ -1,7 +1,4 @@
-using FlameEdge.Telemetry.Decoding;
-using FlameEdge.Telemetry.Payloads;
-
-namespace FlameEdge.Telemetry.Bursts;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>The parts of one burst that have come so far.</summary>
 /// <param name="first">The place of the part that came first.</param>

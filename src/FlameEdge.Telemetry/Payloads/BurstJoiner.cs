@@ -1,8 +1,6 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Decoding;
-using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Telemetry.Bursts;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Joins the parts of each device's burst into one reading that fills one window. Not thread-safe.</summary>
 /// <param name="keys">The dataset's <c>burst</c>.</param>

@@ -1,8 +1,7 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Telemetry.Bursts;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Reads a dataset's key <c>burst</c>, and checks it and <c>bins</c>.</summary>
 internal static class BurstKeys

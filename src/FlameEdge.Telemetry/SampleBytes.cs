@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry.Decoding;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Makes a field's samples of bytes, as an entry of <c>decode</c> with the key <c>samples</c> describes it.</summary>
 internal sealed class SampleBytes
