@@ -3,6 +3,7 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Text.Json;
 using CsCheck;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry.Bursts;
