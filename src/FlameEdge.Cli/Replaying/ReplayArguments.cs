@@ -69,6 +69,11 @@ internal sealed class ReplayArguments
         "TIME",
         "time after a known fault in which an alarm does not count as false, such as 3d"
     );
+    private readonly Option<string?> _answerAfter = One(
+        "--answer-after",
+        "TIME",
+        "answer 'usual' to each alarm outside the known faults after this time, such as 8h"
+    );
     private readonly Option<string?> _scores = One("--scores", "FILE", "a CSV file for the score of each window, where 1 is the limit");
     private readonly Option<string[]> _keep = Several(
         "--keep",
@@ -110,6 +115,7 @@ internal sealed class ReplayArguments
             _label,
             _from,
             _slack,
+            _answerAfter,
             _scores,
             _keep,
             _state,
@@ -153,7 +159,8 @@ internal sealed class ReplayArguments
             Changes = [.. parsed.GetValue(_set) ?? [], .. rate],
             Faults = parsed.GetValue(_faults),
             ScoreFrom = parsed.GetValue(_from) is { } from ? TimeOf(from, recording.Zone) : null,
-            Slack = parsed.GetValue(_slack) is { } slack ? SlackOf(slack) : TimeSpan.Zero,
+            Slack = DurationOf(parsed, _slack, TimeSpan.FromDays(366), "a year") ?? TimeSpan.Zero,
+            AnswerAfter = DurationOf(parsed, _answerAfter, TimeSpan.FromDays(6), "6 days"),
             Scores = parsed.GetValue(_scores),
             Kept = [.. (parsed.GetValue(_keep) ?? []).Select(ComposedText.Of).Distinct(StringComparer.Ordinal)],
             State = parsed.GetValue(_state),
@@ -188,10 +195,10 @@ internal sealed class ReplayArguments
                 : new LocalTimes(zone).ToUtc(time)
             : throw new TopologyException($"--score-from '{text}' is not a time; write one like 2025-01-31 or 2025-01-31T14:05Z");
 
-    private static TimeSpan SlackOf(string text) =>
-        Durations.TryParse(text, out var slack) && slack.TotalDays <= 366
-            ? slack
-            : throw new TopologyException($"--slack '{text}' must be a time of up to a year, such as 30m, 8h or 3d");
+    private static TimeSpan? DurationOf(ParseResult parsed, Option<string?> option, TimeSpan longest, string words) =>
+        parsed.GetValue(option) is not { } text ? null
+        : Durations.TryParse(text, out var time) && time <= longest ? time
+        : throw new TopologyException($"{option.Name} '{text}' must be a time of up to {words}, such as 30m, 8h or 3d");
 
     private void RequirePartners(ParseResult parsed)
     {
@@ -200,6 +207,7 @@ internal sealed class ReplayArguments
             (_keep, [_telemetry], "the replay must use the agent's own fields and window"),
             (_state, [_keep], "only that option writes to an agent's state"),
             (_from, [_faults, _label], "it changes how known faults are scored"),
+            (_answerAfter, [_faults, _label], "only the known faults tell which alarms are false"),
             (_slack, [_faults, _label], "it changes how known faults are scored"),
         ];
         foreach (var (given, needed, why) in rules.Where(rule => IsGiven(rule.Given) && !Array.Exists(rule.Needed, IsGiven)))

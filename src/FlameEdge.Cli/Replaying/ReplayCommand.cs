@@ -86,12 +86,16 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
             ? []
             : [.. setup.Rows.Devices.Select(one => new DeviceScore(one.Name, one.First, faults, rules))];
         await using var scoreFile = files.OpenScores();
-        var replay = new Replay(setup.Plan, setup.Rows.First, TakeWindow, setup.Notes.Add);
+        var replay = new Replay(setup.Plan, setup.Rows.First, TakeWindow, setup.Notes.Add)
+        {
+            Shift = request.AnswerAfter is { } after ? new(after, faults ?? [], rules) : null,
+        };
         var count = setup.Rows.Count;
         var alarms = await replay.PlayAsync(setup.Rows.Read().Select(TakeRow), cancellationToken);
         var outcome = new ReplayOutcome(setup, alarms, replay.Windows, faults is null ? null : new(scores))
         {
             Incidents = replay.Incidents,
+            Answers = replay.Shift?.Answers,
         };
         setup.Notes.AddRange(RemarksOf(replay, outcome));
         return (replay, outcome);

@@ -36,6 +36,7 @@ internal static class ReplayJson
             ["alarmsPerWeek"] = Rounded(outcome.AlarmsPerWeek),
             ["shareInAlarm"] = Rounded(outcome.ShareInAlarm),
             ["shareResting"] = Rounded(outcome.ShareResting),
+            ["answers"] = outcome.Answers,
             ["score"] = outcome.Score is { } score ? Of(score) : null,
             ["notes"] = ListOf(outcome.Setup.Notes, static note => note),
             ["files"] = ListOf(outcome.Files, static file => file),

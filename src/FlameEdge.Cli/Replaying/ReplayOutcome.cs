@@ -21,6 +21,9 @@ internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlar
     /// <inheritdoc cref="Replay.Incidents"/>
     public IReadOnlyList<PlayedIncident> Incidents { get; init; } = [];
 
+    /// <summary>The number of answers of <c>--answer-after</c>; null without that option.</summary>
+    public int? Answers { get; init; }
+
     /// <summary>The number of incidents with unusual behaviour, per device and week.</summary>
     public double IncidentsPerWeek => Days > 0 ? Incidents.Count(static incident => incident.IsUnusual) * DaysOfWeek / Days : 0;
 

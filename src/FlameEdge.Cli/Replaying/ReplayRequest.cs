@@ -27,6 +27,9 @@ internal sealed record ReplayRequest(RecordingOptions Recording, string Folder)
     /// <summary>The time after a fault in which an alarm does not count as false.</summary>
     public TimeSpan Slack { get; init; }
 
+    /// <summary>The time after which a false alarm is answered; null for no answers.</summary>
+    public TimeSpan? AnswerAfter { get; init; }
+
     /// <summary>The file for each window's score; null for none.</summary>
     public string? Scores { get; init; }
 

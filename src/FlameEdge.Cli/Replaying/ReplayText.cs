@@ -38,6 +38,13 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
             WriteScore(score);
         }
 
+        if (outcome.Answers is { } answers && request.AnswerAfter is { } after)
+        {
+            output.WriteLine(
+                $"{Counted(answers, "false alarm")} got the answer 'usual' after {TimeWords.Of(after)}. These answers are never wrong; people's can be."
+            );
+        }
+
         output.WriteLine($"Picture and table: {outcome.Files[0]}, {Path.GetFileName(outcome.Files[1])}");
         output.WriteLine($"Page: {outcome.Files[^1]}");
         if (request.Scores is { } scores)

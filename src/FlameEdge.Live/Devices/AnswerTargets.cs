@@ -22,6 +22,9 @@ internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWa
     /// <summary>The newest window, also of an earlier run; null for none.</summary>
     public HistoryRow? Newest => Last ?? _recent.FirstOrDefault();
 
+    /// <inheritdoc cref="AlarmPeriods.Behaviour"/>
+    public AlarmPeriod? Behaviour => periods.Behaviour;
+
     /// <summary>True without an open question, or if it is too old: a day, or a week for an accepted level.</summary>
     public bool CanBeAsked(DateTimeOffset utc) =>
         Question is not { Text: var open }

@@ -12,6 +12,12 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
     /// <summary>The open incident; null for none.</summary>
     public LiveIncident? Incident { get; init; }
 
+    /// <summary>The device's topic level.</summary>
+    public string? Level { get; init; }
+
+    /// <inheritdoc cref="AlarmPeriods.Behaviour"/>
+    public AlarmPeriod? Period { get; init; }
+
     /// <summary>True while the cause for unusual behaviour rests.</summary>
     public bool IsResting { get; init; }
 
@@ -27,6 +33,8 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
         )
         {
             Incident = device.Causes.Incident is { IsOpen: true } open ? open : null,
+            Level = device.Level,
+            Period = device.Targets.Behaviour,
             IsResting = device.Causes.IsResting(CauseKind.Behaviour),
         };
 

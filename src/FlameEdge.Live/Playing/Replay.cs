@@ -4,7 +4,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>Plays a recording through the agent's own monitor, on the recording's clock. Its alarms get no answers.</summary>
+/// <summary>Plays a recording through the agent's own monitor, on the recording's clock.</summary>
 internal sealed class Replay
 {
     private readonly SteppedClock _clock;
@@ -45,6 +45,9 @@ internal sealed class Replay
 
     /// <summary>The monitor's rules.</summary>
     public MonitorRules Terms { get; }
+
+    /// <summary>Answers the false alarms; null for no answers.</summary>
+    public PlayedShift? Shift { get; init; }
 
     /// <summary>The windows of the last days.</summary>
     public PlayedHistory History { get; }
@@ -119,6 +122,7 @@ internal sealed class Replay
 
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
+        Shift?.Answer(_monitor.Requests, Now);
         await _run.ReplayTurnAsync(cancellationToken);
         _turnedAt = Now;
         _hasNews = false;
@@ -139,8 +143,10 @@ internal sealed class Replay
             }
 
             device.Update(glance, Now);
+            Shift?.See(device.Name, glance, Now);
         }
 
-        _turns.Due = TurnTimes.After(Now, wait);
+        var due = TurnTimes.After(Now, wait);
+        _turns.Due = Shift?.Due < due ? Shift.Due : due;
     }
 }

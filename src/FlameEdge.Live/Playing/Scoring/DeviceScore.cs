@@ -3,8 +3,6 @@ namespace FlameEdge.Live.Playing.Scoring;
 /// <summary>Compares one device's windows and alarms with its known faults, window by window.</summary>
 internal sealed class DeviceScore
 {
-    // An alarm needs a moment after the window that shows the fault.
-    private static readonly TimeSpan s_moment = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_firstDay = TimeSpan.FromDays(1);
 
     private readonly ScoreRules _rules;
@@ -99,7 +97,7 @@ internal sealed class DeviceScore
             _present.Add(_coming.Dequeue());
         }
 
-        _present.RemoveAll(tally => window.Time - tally.Fault.To > _rules.Lag + _rules.Window + _rules.Slack + s_moment);
+        _present.RemoveAll(tally => window.Time - tally.Fault.To > _rules.NotFalseFor);
         var isFaulty = false;
         foreach (var tally in _present.Where(tally => tally.IsWanted && window.Time - tally.Fault.To <= _rules.Lag))
         {

@@ -16,6 +16,9 @@ internal sealed record ScoreRules(TimeSpan Window, TimeSpan Lag)
     /// <summary>Further faults that need not be found. An alarm in them is not false.</summary>
     public IReadOnlyList<KnownFault> Excused { get; init; } = [];
 
+    /// <summary>The time after a fault's last row in which an alarm is not false. An alarm needs a moment after its window.</summary>
+    public TimeSpan NotFalseFor => Lag + Window + Slack + TimeSpan.FromMinutes(1);
+
     /// <summary>The rules for the windows of a plan.</summary>
     /// <param name="pace">The usual time from one row of a device to the next.</param>
     public static ScoreRules Of(ReplayPlan plan, TimeSpan pace)
