@@ -9,9 +9,12 @@ namespace FlameEdge.Live;
 /// <param name="Tail">What follows the duration.</param>
 internal sealed partial record CauseText(string Head, TimeSpan? Lasted = null, string Tail = "")
 {
+    /// <summary>The notice for a gross change.</summary>
+    public const string Waiting = "; too large to become usual, so it waits for an answer";
+
     private const string NoticeStart = "; counts as usual after ";
 
-    /// <summary>The words that announce an acceptance; empty for none.</summary>
+    /// <summary>The words that say whether the cause will become usual; empty for none.</summary>
     public string Notice { get; init; } = string.Empty;
 
     /// <summary>The text without its notice.</summary>
@@ -33,7 +36,8 @@ internal sealed partial record CauseText(string Head, TimeSpan? Lasted = null, s
             return new(text);
         }
 
-        var end = text.LastIndexOf(NoticeStart, StringComparison.Ordinal) is >= 0 and var at ? at : text.Length;
+        var at = Math.Max(text.LastIndexOf(NoticeStart, StringComparison.Ordinal), text.LastIndexOf(Waiting, StringComparison.Ordinal));
+        var end = at >= 0 ? at : text.Length;
         var words = text[..end];
         var found = Duration().Match(words);
         CauseText parts = found.Success ? new(words[..found.Index], TimeOf(found), words[(found.Index + found.Length)..]) : new(words);

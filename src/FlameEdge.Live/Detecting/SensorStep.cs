@@ -11,6 +11,9 @@ internal static class SensorStep
     private const double LargestPart = 0.1;
     private const double Tolerance = 1e-3;
 
+    // The range of a constant value is at most this part of its step.
+    private const double ConstantPart = 0.2;
+
     private static readonly double[] s_steps = [1, 0.5, 0.25, 0.1, 0.0625, 0.01, 0.001];
 
     /// <summary>The smallest meaningful difference from a number of this size.</summary>
@@ -35,6 +38,10 @@ internal static class SensorStep
 
         return 0;
     }
+
+    /// <summary>The step of a value that has hardly left one round number, such as 1 for 0 or 0.5 for 20.5; 0 for other ranges.</summary>
+    public static double OfConstant(double low, double high) =>
+        Array.Find(s_steps, step => high - low <= ConstantPart * step && AreMultiples([(float)((low + high) / 2)], step));
 
     /// <summary>Lowers a score to 1, the end of its range, if the value is at most one step beyond that end.</summary>
     /// <param name="half">Half the width of the range.</param>

@@ -46,6 +46,9 @@ internal sealed class UsualBehaviour
     /// <summary>Learns the limit from the scores of each day.</summary>
     public DailyLimit Days { get; private set; }
 
+    /// <summary>The modes.</summary>
+    public ReadOnlySpan<OperatingMode> Modes => _modes;
+
     /// <summary>True if the device has more than one mode.</summary>
     public bool HasModes => _modes.Length > 1;
 

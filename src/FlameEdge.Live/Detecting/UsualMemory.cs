@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Live.Detecting.Levels;
 
 namespace FlameEdge.Live.Detecting;
 
@@ -7,6 +8,12 @@ internal sealed record UsualMemory
 {
     /// <summary>The operating modes, the one seen last at the end.</summary>
     public OperatingMode[] Modes { get; init; } = [];
+
+    /// <summary>What gross changes are measured from; null if an older agent stored the state.</summary>
+    public HomeRanges? Homes { get; init; }
+
+    /// <summary>The values that are gross; null for none.</summary>
+    public HoldMemory? Hold { get; init; }
 
     /// <summary>Natural logarithms of the highest scores of the last days, the oldest first.</summary>
     public float[] Days { get; init; } = [];
@@ -50,6 +57,13 @@ internal sealed record UsualMemory
         return limit with
         {
             Modes = [.. Modes.Select(mode => mode with { Lows = Pick(mode.Lows), Highs = Pick(mode.Highs), Steps = null })],
+            Homes = Homes?.Pick(places),
+            Hold = Hold is null
+                ? null
+                : Hold with
+                {
+                    Values = [.. Hold.Values.Select(one => one with { Place = Array.IndexOf(places, one.Place) })],
+                },
         };
 
         float[] Pick(float[] row) => Array.ConvertAll(places, place => place >= 0 && place < row.Length ? row[place] : float.NaN);

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.Detecting.Levels;
 
 namespace FlameEdge.Live.Devices;
 
@@ -20,6 +21,12 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
 
     /// <summary>The fields that have just become gross, as bits. They come first.</summary>
     public ulong Joined { get; init; }
+
+    /// <summary>The gross change that holds the alarm; null for none.</summary>
+    public UsualRange? Held { get; init; }
+
+    /// <summary>True if the checks have found something new beside the held change. That then comes first.</summary>
+    public bool IsBesideHeld { get; init; }
 
     /// <summary>Up to three different values: first the most deviating value of each active check, then the next ones.</summary>
     /// <param name="on">The checks that are on.</param>
@@ -46,7 +53,14 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
             chosen = chosen.Concat(joined).OrderByDescending(one => joined.Exists(gross => gross.Value == one.Value));
         }
 
-        return [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
+        List<LiveReason> reasons = [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
+        if (Held is { } held)
+        {
+            reasons.RemoveAll(reason => reason.Value == names[held.Value]);
+            reasons.Insert(Math.Min(IsBesideHeld ? 1 : 0, reasons.Count), ReasonOf(FindingOf(held)) with { Check = LevelHold.Name });
+        }
+
+        return [.. reasons.Take(MaxReasons)];
     }
 
     /// <summary>Each value with its usual range.</summary>

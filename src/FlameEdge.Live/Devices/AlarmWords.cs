@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Detecting.Levels;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -48,9 +49,12 @@ internal static class AlarmWords
         return new("unusual", lasted, reason + help);
     }
 
-    /// <summary>The text of the first reason. A drift is named too, because it outlasts the other causes.</summary>
+    /// <summary>The text of the first reason. A drift and a held level are named too, because they outlast the other causes.</summary>
     public static string Reasons(IReadOnlyList<LiveReason> because) =>
-        string.Join("; also ", because.Where(static (reason, place) => place == 0 || reason.Check == "drift").Select(Reason));
+        string.Join(
+            "; also ",
+            because.Where(static (reason, place) => place == 0 || reason.Check is "drift" or LevelHold.Name).Select(Reason)
+        );
 
     /// <summary>The text for a value outside its usual range.</summary>
     public static string Reason(LiveReason reason)

@@ -16,11 +16,13 @@ internal sealed class UsualWatch
     private readonly WindowPace _pace;
     private readonly Detector _detector;
     private readonly GrossNews _news;
+    private readonly LevelHold _hold;
     private float[] _window;
     private float[] _sound = [];
     private bool _isJudged;
     private bool _isConfirmed;
     private bool _isChanged;
+    private bool _isResting;
     private TimeSpan _tickedAt;
 
     // False after a start until the first window, silence or answer. Until then, the device keeps its state from before the start.
@@ -38,7 +40,11 @@ internal sealed class UsualWatch
         _settings = terms.Detector with { Zone = terms.Zone };
         _judged = new(terms.Values, memory?.Usual);
         _differences = memory?.Usual?.Differences ?? [];
-        _usual = new(_settings, Names.Length, memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds)));
+        var learned = memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds));
+        _usual = new(_settings, Names.Length, learned);
+        var homes = learned?.Homes?.Pick([.. Enumerable.Range(0, Names.Length)]) ?? HomeRanges.Unknown(Names.Length);
+        _hold = new(_settings, _usual, homes, learned?.Hold, now);
+        FollowHomes([]);
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _news = new(_settings, _alarms.IsOn);
@@ -48,7 +54,7 @@ internal sealed class UsualWatch
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;
         _restoredOfLimit = _isJudged ? last.OfLimit : null;
-        _detector.Rule.Review(_window);
+        _detector.Rule.Review(_hold.Hide(_window));
         if (last.IsSuspended)
         {
             _alarms.Suspend(now);
@@ -56,10 +62,25 @@ internal sealed class UsualWatch
     }
 
     /// <summary>True if unusual behaviour has lasted.</summary>
-    public bool IsOn => _alarms.IsOn;
+    public bool IsOn => _alarms.IsOn || _hold.Alarm.IsOn;
+
+    /// <summary>True while a gross change keeps the alarm on, and the checks do not see its value.</summary>
+    public bool IsHolding => _hold.IsHiding;
+
+    /// <summary>True if nothing but a gross change keeps the alarm on.</summary>
+    public bool IsOnlyHolding => _hold.Alarm.IsOn && !_alarms.IsOn;
+
+    /// <summary>True if the checks have found something else since the hold began.</summary>
+    public bool IsBesideHold => _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
+
+    /// <inheritdoc cref="LevelHold.IsGross"/>
+    public bool HasGrossLevel => _isJudged && _hold.IsGross;
+
+    /// <inheritdoc cref="LevelHold.WasGross"/>
+    public bool HadGrossLevel => _hold.WasGross;
 
     /// <inheritdoc cref="CheckAlarms.IsEnding"/>
-    public bool IsEnding => _alarms.IsEnding;
+    public bool IsEnding => _alarms.IsEnding && !_hold.Alarm.IsConditionMet;
 
     /// <summary>True while the check <c>drift</c> is on.</summary>
     public bool IsDrifting => _alarms[Check.Drift].IsOn;
@@ -86,7 +107,8 @@ internal sealed class UsualWatch
     public LiveReason? Settled => _detector.Daily?.Settled is { } drift ? new AlarmReasons(_terms, Names, [], null).ReasonOf(drift) : null;
 
     /// <summary>True if no check is on but those that judge hours or days. They stay on long after a machine has stopped.</summary>
-    public bool IsOnlyLagging => _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
+    public bool IsOnlyLagging =>
+        !_hold.Alarm.IsOn && _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
 
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
     public OperatingMode[] Modes => _usual.Save().Modes;
@@ -104,13 +126,15 @@ internal sealed class UsualWatch
     public CheckSet Begun { get; private set; }
 
     /// <summary>How unusual the last window was: 1 is the limit; null while that is not known.</summary>
-    public double? OfLimit => _restoredOfLimit ?? _detector.Rule.OfLimit;
+    public double? OfLimit =>
+        _restoredOfLimit
+        ?? (_isJudged && _hold.Furthest(_window) is { } held ? Math.Max(held.Widths, _detector.Rule.OfLimit ?? 0) : _detector.Rule.OfLimit);
 
     /// <inheritdoc cref="CheckAlarms.ChangingSince"/>
     public TimeSpan? ChangingSince => _alarms.ChangingSince;
 
     /// <inheritdoc cref="CheckAlarms.ChangesAt"/>
-    public TimeSpan? ChangesAt => _news.ChangesAt is { } at && !(_alarms.ChangesAt < at) ? at : _alarms.ChangesAt;
+    public TimeSpan? ChangesAt => Earlier(Earlier(_news.ChangesAt, _hold.Alarm.ChangesAt), _alarms.ChangesAt);
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
     public bool IsInDoubt => _usual.Days.IsSettled && _detector.Rule.IsInDoubt;
@@ -143,6 +167,7 @@ internal sealed class UsualWatch
         if (!names.SequenceEqual(_differences))
         {
             _usual.Change(_judged.Names.Count, _judged.Names.Count + names.Count, names.Except(_differences).Any() ? age : null);
+            _hold.Change(_judged.Names.Count, _judged.Names.Count + names.Count);
             _differences = [.. names];
             _detector.Rule.Levels = LevelsOf(_detector.Levels?.Save());
             _isChanged = true;
@@ -160,7 +185,9 @@ internal sealed class UsualWatch
         _hasNews = true;
         _isJudged = true;
         _restoredOfLimit = null;
-        _detector.Take(features, peers, age, utc, _isConfirmed ? facts | WindowFacts.KnownFault : facts);
+        _isResting = facts.HasFlag(WindowFacts.Resting);
+        _hold.Take(features, _pace.Step);
+        _detector.Take(_hold.Hide(features), peers, age, utc, _isConfirmed ? facts | WindowFacts.KnownFault : facts);
         _sound =
             _detector.Rule.IsCalm ? features
             : _alarms.IsOn && Lasted(_tickedAt) > _settings.Hour ? []
@@ -177,6 +204,7 @@ internal sealed class UsualWatch
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public void Drop(bool isPause, TimeSpan now)
     {
+        _hold.Drop(isPause, now);
         _alarms.Suspend(now);
         if (isPause)
         {
@@ -197,6 +225,7 @@ internal sealed class UsualWatch
 
         var before = _alarms.On;
         _tickedAt = now;
+        _hold.Tick(_isJudged, _alarms.IsOn || _isResting, _pace.Step, now);
         if (_hasNews)
         {
             _detector.Tick(now);
@@ -214,7 +243,7 @@ internal sealed class UsualWatch
         _isChanged |= _alarms.On != before;
 
         // After a rest, a known fault may show for hours before a check goes on. The checks must not learn it meanwhile.
-        _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended || _detector.Rule.IsBeyondRange;
+        _isConfirmed &= IsOn || _alarms.IsSuspended || _detector.Rule.IsBeyondRange;
     }
 
     /// <summary>A value of the last window; null if it is missing.</summary>
@@ -260,11 +289,21 @@ internal sealed class UsualWatch
         return lapsed;
     }
 
-    /// <summary>How long the device has been unusual.</summary>
-    public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
+    /// <summary>How long the checks have found the device unusual, or else how long a gross change has been held.</summary>
+    public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? _hold.Alarm.Since ?? now);
+
+    /// <inheritdoc cref="LevelHold.IsOftenGross"/>
+    public bool IsOftenGross(IEnumerable<HistoryRow> rows) => _hold.IsOftenGross([.. rows.Select(row => _judged.Narrow(row.Values))]);
 
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
-    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age) => _usual.Learn([.. rows.Select(ForFit)], age);
+    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
+    {
+        if (!_hold.IsHiding)
+        {
+            _usual.Learn([.. rows.Select(ForFit)], age);
+            FollowHomes(_window);
+        }
+    }
 
     /// <inheritdoc cref="DailyLimit.UntilSettling"/>
     public TimeSpan? UntilSettling(TimeSpan age) => _usual.Days.UntilSettling(age);
@@ -275,10 +314,12 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True if that is the present alarm. It ends at once.</param>
     public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent)
     {
-        windows = [.. windows.Select(_judged.Narrow)];
+        // An answer to a further fault is not about the held change.
+        var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
+        windows = [.. windows.Select(_judged.Narrow).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
 
         // Windows that are already usual need no new mode.
-        if (windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
+        if ((!keepsGross && _hold.IsGross) || windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
             _usual.Accept([.. windows.Select(Whole)], isKept: !answer.IsByTime);
         }
@@ -291,6 +332,11 @@ internal sealed class UsualWatch
                 SteadyFrom = answer.To - Lasted(_tickedAt),
             };
             _detector.Levels?.Accept(change, _detector.Age);
+        }
+
+        if (!keepsGross)
+        {
+            Release();
         }
 
         if (isPresent)
@@ -328,10 +374,13 @@ internal sealed class UsualWatch
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
-        new AlarmReasons(_terms, Names, JudgedRanges(), _detector.Daily) { Sound = _sound, Joined = Joined }.Of(
-            _alarms.On,
-            isBegunFirst ? Begun : default
-        );
+        new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily)
+        {
+            Sound = _sound,
+            Joined = Joined,
+            Held = _hold.Furthest(_window)?.Range,
+            IsBesideHeld = IsBesideHold,
+        }.Of(_alarms.On, isBegunFirst ? Begun : default);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, JudgedRanges(), null).Limits();
@@ -350,7 +399,8 @@ internal sealed class UsualWatch
             StepSeconds = _pace.Step.TotalSeconds,
         };
         var differences = _differences.Length == 0 ? null : _differences;
-        return (_usual.Save() with { Values = [.. _terms.Values], Judged = _judged.Some, Differences = differences }, last);
+        var learned = _usual.Save() with { Values = [.. _terms.Values], Judged = _judged.Some, Differences = differences };
+        return (learned with { Homes = _hold.Homes.Pick([.. Enumerable.Range(0, Names.Length)]), Hold = _hold.Save(now) }, last);
     }
 
     /// <summary>The state of the daily checks; null without them. From this call on it counts as stored.</summary>
@@ -363,8 +413,30 @@ internal sealed class UsualWatch
     private static IEnumerable<Check> ChecksOf(LiveReason reason) =>
         CheckSet.Of([reason.Check ?? string.Empty]).Each().DefaultIfEmpty(Check.Range);
 
-    private IReadOnlyList<UsualRange> JudgedRanges() =>
-        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
+    private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
+
+    private IReadOnlyList<UsualRange> JudgedRanges() => RangesOf(_window);
+
+    private IReadOnlyList<UsualRange> RangesOf(float[] window) =>
+        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(window);
+
+    private void FollowHomes(ReadOnlySpan<float> window)
+    {
+        if (_usual.Days.IsSettled)
+        {
+            _hold.Homes.Follow(_usual.Modes.ToArray(), window);
+        }
+    }
+
+    private void Release()
+    {
+        int[] held = [.. _hold.Held];
+        _hold.Review(_window);
+        if (held.Except(_hold.Held).Select(place => Names[place]).ToList() is [_, ..] released)
+        {
+            _detector.Levels?.Forget(released);
+        }
+    }
 
     private LevelKeeper? LevelsOf(byte[]? state) =>
         _settings.Checks.HasDaily ? LevelKeeper.Of(_settings, Names, _terms.Form.Sampling, state) : null;
@@ -373,12 +445,12 @@ internal sealed class UsualWatch
     {
         _hasNews = true;
         _restoredOfLimit = null;
-        _detector.Rule.Review(_isJudged ? _window : []);
+        _detector.Rule.Review(_isJudged ? _hold.Hide(_window) : []);
     }
 
     private HistoryRow ForFit(HistoryRow row)
     {
-        var whole = Whole(_judged.Narrow(row.Values));
+        var whole = _hold.WithoutGross(Whole(_judged.Narrow(row.Values)), onlyHeld: true);
         var values = _detector.Levels?.Spikes.Without(whole) ?? whole;
         return values == row.Values ? row : row with { Values = values };
     }

@@ -108,6 +108,13 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         }
     }
 
+    /// <summary>Lets the checks learn these values anew, because people have called a level usual that the checks have not seen.</summary>
+    public void Forget(IReadOnlyCollection<string> values)
+    {
+        Checks = Without(values);
+        End();
+    }
+
     /// <summary>Takes back the last acceptance, because people call its level a fault.</summary>
     public void TakeBack()
     {
@@ -148,10 +155,13 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         else if (!HasMoved && level.IsSteadyFor(settings.Day * SteadyDays) && !BeginsWeeksLater(level))
         {
             _copy = Checks.Save();
-            Checks = DailyChecks.Of(settings, names, sampling, level.Moved.Count < names.Length ? _copy : null, level.Moved);
+            Checks = Without(level.Moved);
             _isChanged = true;
         }
     }
+
+    private DailyChecks Without(IReadOnlyCollection<string> values) =>
+        DailyChecks.Of(settings, names, sampling, values.Count < names.Length ? Checks.Save() : null, values);
 
     private void Lapse(NewLevel level)
     {

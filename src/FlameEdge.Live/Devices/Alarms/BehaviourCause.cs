@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Detecting.Levels;
 using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -19,6 +20,9 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
 
     // A check that goes on in another mode has found something there.
     private bool _hasBegunAway;
+
+    // True if the checks were on at the last look. During a hold, they go on again only for a further fault.
+    private bool _wasBesideHold = usual.IsBesideHold;
 
     // Most checks that join an alarm show its effects on other values. On a spiky device, one field may be in alarm for days.
     private bool IsFurtherFault =>
@@ -46,7 +50,9 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
         }
 
         // The checks may have learned the new level before a person acknowledged the alarm.
-        if (usual.IsOn || (cause?.Acknowledged is not null && !mode.IsAway && acceptance.HasStayed(cause)))
+        var hasStayed =
+            cause is not null && !mode.IsAway && (usual.HasGrossLevel || (cause.Acknowledged is not null && acceptance.HasStayed(cause)));
+        if (usual.IsOn || hasStayed)
         {
             _rested = mode.Wake(time.Utc);
             return Verdict.Present;
@@ -69,9 +75,12 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
+        // A hold may last for weeks, so a further fault is a new alarm, which also reaches webhooks.
+        cause = usual.IsBesideHold && !_wasBesideHold && usual.Begun.Bits != 0 ? null : cause;
+        _wasBesideHold = usual.IsBesideHold;
         var next =
             cause is null || (!mode.IsResting && (usual.Joined != 0 || HasNews(cause, time))) ? Found(cause, time)
-            : usual.IsOnlyDrifting && cause.Because is [{ Check: not "drift" }, ..] ? Found(cause, time) with { Renewed = cause.Renewed }
+            : HasOutlasted(cause) ? Found(cause, time) with { Renewed = cause.Renewed }
             : WithHint(cause, time);
         if (cause is null || _rested is not null)
         {
@@ -131,10 +140,17 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     private LiveAlarm WithNotice(LiveAlarm cause)
     {
         var text = cause.TextOf(shown.Text);
-        return (text.Notice.Length > 0) == acceptance.IsPossible
-            ? cause
-            : cause.With(shown.Text, text with { Notice = acceptance.IsPossible ? acceptance.Notice : string.Empty });
+        return text.Notice == acceptance.Notice ? cause : cause.With(shown.Text, text with { Notice = acceptance.Notice });
     }
+
+    // True if a held level or a drift is all that is left, and the alarm does not name it first yet.
+    private bool HasOutlasted(LiveAlarm cause) =>
+        cause.Because is [var first, ..]
+        && (
+            usual is { IsHolding: true, IsOnlyHolding: true }
+                ? first.Check != LevelHold.Name
+                : usual.IsOnlyDrifting && first.Check != "drift"
+        );
 
     private bool IsBack(LiveReason reason) =>
         usual.OfLimit is not null

@@ -52,13 +52,14 @@ internal sealed class CauseLife(ShownName shown, ICauseSource source, Action<Ala
     /// <summary>Puts the present name in place of an earlier one.</summary>
     public void Rename(string before) => Present = Present?.With(shown.Text, Present.TextOf(before));
 
-    // The checks of unusual behaviour come and go during one fault, so they need no new acknowledgement.
+    // The checks of unusual behaviour come and go during one fault, so they need no new acknowledgement. A further fault has a new time.
     private void Follow(LiveAlarm? before, LiveAlarm cause, DateTimeOffset? acknowledged)
     {
         if (!ReferenceEquals(before, cause))
         {
             var step = StepOf(before, cause);
-            var isNews = step == AlarmStep.Began || (step == AlarmStep.Grew && !cause.Is(CauseKind.Behaviour));
+            var isNews =
+                step == AlarmStep.Began || (step == AlarmStep.Grew && (!cause.Is(CauseKind.Behaviour) || cause.Time != before?.Time));
             Present = cause with { Acknowledged = isNews ? acknowledged : before?.Acknowledged };
             report(new(step, Present));
         }

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.Detecting.Levels;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 
@@ -25,6 +26,7 @@ internal sealed class LevelAcceptance(
 
     private static readonly TimeSpan s_sameTime = TimeSpan.FromHours(2);
 
+    private readonly string _notice = terms.AcceptAfter == TimeSpan.MaxValue ? string.Empty : CauseText.NoticeOf(terms.AcceptAfter);
     private TimeSpan? _countedAt;
     private TimeSpan _lookAt;
 
@@ -35,14 +37,16 @@ internal sealed class LevelAcceptance(
     public AcceptedLevel? Last { get; private set; } = memory?.Accepted;
 
     /// <summary>True if the present series can become usual without an answer.</summary>
-    public bool IsPossible =>
-        terms.AcceptAfter != TimeSpan.MaxValue
-        && Series is { IsFault: false }
-        && !isBarred()
-        && usual is { IsDrifting: false, IsStuck: false };
+    /// <remarks>During a hold, that applies only to the other values.</remarks>
+    public bool IsPossible => IsUnanswered && usual is { IsDrifting: false, IsStuck: false } && (usual.IsHolding || !usual.HadGrossLevel);
 
-    /// <summary>The words that announce the acceptance.</summary>
-    public string Notice => CauseText.NoticeOf(terms.AcceptAfter);
+    /// <summary>The words that say what becomes of the alarm without an answer; empty if time changes nothing anyway.</summary>
+    public string Notice =>
+        IsUnanswered && usual.HadGrossLevel ? CauseText.Waiting
+        : IsPossible ? _notice
+        : string.Empty;
+
+    private bool IsUnanswered => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred();
 
     /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
     public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false)
@@ -67,7 +71,7 @@ internal sealed class LevelAcceptance(
     }
 
     /// <summary>
-    /// Counts the time of unusual behaviour. The count starts again during a named fault, a state's fault or a broken limit.
+    /// Counts the time of unusual behaviour. The count starts again during a named fault, a state's fault, a broken limit or a hold.
     /// </summary>
     public void Tick(DeviceAlarm alarm, AlarmTime time)
     {
@@ -78,7 +82,7 @@ internal sealed class LevelAcceptance(
         }
 
         var isOn = alarm.IsFound(CauseKind.Behaviour);
-        if (Series is { } series && (isBarred() || usual.IsStuck))
+        if (Series is { } series && (isBarred() || usual.IsStuck || usual.IsOnlyHolding))
         {
             Series = series with { From = time.Utc, To = isOn ? time.Utc : series.To, Seconds = 0 };
         }
@@ -115,14 +119,24 @@ internal sealed class LevelAcceptance(
         HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
 
         // A check may stay on for hours after its value is back. Then there is nothing to accept.
-        var reason = usual.Reasons().Where(IsOutside).OrderBy(static one => one.Expected is not null).FirstOrDefault();
+        var outside = usual.Reasons().Where(static one => IsOutside(one) && one.Check != LevelHold.Name);
+        var reason = outside.OrderBy(static one => one.Expected is not null).FirstOrDefault();
         if (
             !IsPossible
             || cause.Acknowledged is not null
             || reason is null
+            || usual.IsOftenGross(ofAlarm)
             || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
         )
         {
+            return null;
+        }
+
+        if (usual.IsHolding && Series is { } series)
+        {
+            // Only the other values become usual. The alarm goes on, and its windows stay unusual in the history.
+            var answer = new GivenAnswer(string.Empty, series.From, utc, []) { IsUsual = true, IsByTime = true };
+            usual.Accept(answer, Array.ConvertAll(ofAlarm, static row => row.Values), wasAlarm: true, isPresent: true);
             return null;
         }
 

@@ -6,7 +6,7 @@ import { alarmOf, noteOf } from "../devices/reasons.js";
 // The text of these causes is a whole sentence, which is too long for a headline.
 const headlines = { limit: "Past its limit", state: "Reports a fault", test: "Test alarm" };
 
-const notice = /; counts as usual after (.+?) unless you answer 'unusual'/;
+const notice = /; counts as usual after (.+?) unless you answer 'unusual'|; too large to become usual, so it waits for an answer/;
 
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -57,10 +57,11 @@ export function sentenceOf(row) {
 
 /** Whether the incident is taken, what happens if it is not, and the last note. */
 export function handlingOf(row) {
-  const accepted = row.condition === "alarm" && !row.acknowledged ? notice.exec(row.text)?.[1] : undefined;
+  const [said, accepted] = (row.condition === "alarm" && !row.acknowledged ? notice.exec(row.text) : null) ?? [];
   return [
     row.acknowledged && isOpen(row) ? `Taken${row.acknowledgedBy ? ` by ${row.acknowledgedBy}` : ""} at ${clock(row.acknowledged)}` : "",
     accepted ? `It counts as usual after ${accepted}, unless you take it or name it.` : "",
+    said && !accepted ? "The change is too large to become usual. It waits for your answer." : "",
     noteOf(row),
   ].filter(Boolean).join(" · ");
 }

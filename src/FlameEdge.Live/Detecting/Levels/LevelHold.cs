@@ -1,0 +1,205 @@
+namespace FlameEdge.Live.Detecting.Levels;
+
+/// <summary>Keeps the alarm for a gross change on, and hides its value from the checks, so that they do not learn it. Not thread-safe.</summary>
+/// <remarks>The checks go on with the other values. Times are those of <c>raiseAfter</c>.</remarks>
+internal sealed class LevelHold
+{
+    /// <summary>The name of the hold in an alarm's reasons.</summary>
+    public const string Name = "level";
+
+    // A value is gross from this many widths outside its range, until it is within the second number. A held alarm waits for the third.
+    private const double GrossWidths = 5;
+    private const double StillGrossWidths = 4;
+    private const double BackWidths = 2.5;
+
+    // A value is held after this many gross hours. The other hours count against it at a fifth, so one shift a day adds up.
+    private const double HoldHours = 12;
+    private const double Forgetting = 0.2;
+
+    // So a held value is let go at the latest when the history has lost its gross windows.
+    private const double MostHours = 36;
+
+    private readonly DetectorSettings _settings;
+    private readonly UsualBehaviour _range;
+    private readonly CheckAlarms _alarm;
+    private (bool IsGross, bool IsHeld, double Hours)[] _values;
+    private bool _isShown;
+    private double _shownHours;
+    private double _hoursSinceGross = double.PositiveInfinity;
+
+    /// <param name="range">Has the modes.</param>
+    /// <param name="homes">The stored ranges, or unknown ones.</param>
+    /// <param name="memory">The stored state of the hold; null for none.</param>
+    public LevelHold(DetectorSettings settings, UsualBehaviour range, HomeRanges homes, HoldMemory? memory, TimeSpan now)
+    {
+        _settings = settings;
+        _range = range;
+        _alarm = new(settings with { Checks = CheckSet.All }, IsChosen ? memory?.Alarm ?? [] : [], now);
+        Homes = homes;
+        _values = new (bool, bool, double)[homes.Homes.Length];
+        foreach (var gross in (IsChosen ? memory?.Values : null) ?? [])
+        {
+            if ((uint)gross.Place < _values.Length)
+            {
+                _values[gross.Place] = (gross.IsGross, gross.IsHeld, gross.Hours);
+            }
+        }
+
+        _shownHours = memory?.ShownHours ?? 0;
+        NoteGross(default);
+    }
+
+    /// <summary>What gross changes are measured from.</summary>
+    public HomeRanges Homes { get; private set; }
+
+    /// <summary>The timers of the held alarm.</summary>
+    public HeldState Alarm => _alarm[Check.Range];
+
+    /// <summary>True if a value is gross in the last window that had it.</summary>
+    public bool IsGross => _hoursSinceGross == 0;
+
+    /// <summary>True if a value was gross within the last hour.</summary>
+    public bool WasGross => _hoursSinceGross < 1;
+
+    /// <summary>True while the checks do not see a value.</summary>
+    public bool IsHiding => _isShown && Alarm.IsOn;
+
+    /// <summary>The places of the values that are held.</summary>
+    public IEnumerable<int> Held => Enumerable.Range(0, _values.Length).Where(value => _values[value].IsHeld);
+
+    // Without these two checks, no level raises an alarm by its size.
+    private bool IsChosen => _settings.Checks.Has(Check.Range) || _settings.Checks.Has(Check.Record);
+
+    /// <summary>Judges a window.</summary>
+    /// <param name="passed">The time that it covers.</param>
+    public void Take(ReadOnlySpan<float> window, TimeSpan passed)
+    {
+        var hours = passed / _settings.Hour;
+        for (var value = 0; IsChosen && value < Math.Min(window.Length, _values.Length); value++)
+        {
+            ref var one = ref _values[value];
+            if (WidthsOf(value, window[value]) is not double.NaN and var widths)
+            {
+                one.IsGross =
+                    widths
+                    > (
+                        !one.IsGross ? GrossWidths
+                        : one.IsHeld && Alarm.IsOn ? BackWidths
+                        : StillGrossWidths
+                    );
+                one.Hours = Math.Clamp(one.Hours + (one.IsGross ? hours : -Forgetting * hours), 0, MostHours);
+                one.IsHeld = one.Hours >= HoldHours || (one.IsHeld && one.Hours > 0);
+            }
+        }
+
+        NoteGross(hours);
+    }
+
+    /// <summary>Advances the timers.</summary>
+    /// <param name="isJudged">False while no present window is known.</param>
+    /// <param name="hasAlarm">True if the checks have an alarm, or it rests.</param>
+    /// <param name="step">The usual time between windows.</param>
+    public void Tick(bool isJudged, bool hasAlarm, TimeSpan step, TimeSpan now)
+    {
+        if (_alarm.IsSuspended && isJudged)
+        {
+            _alarm.Resume(_ => _isShown, now);
+        }
+
+        // The checks may have followed a slow climb. A value that swings around the border must not raise an alarm each time.
+        _alarm.Update(Check.Range, isJudged && _isShown && (hasAlarm || Alarm.IsOn || _shownHours >= HoldHours), step, now);
+    }
+
+    /// <summary>Ends the alarm for a pause, or suspends it for a silence.</summary>
+    public void Drop(bool isPause, TimeSpan now)
+    {
+        _alarm.Suspend(now);
+        if (isPause)
+        {
+            _alarm.Clear();
+        }
+    }
+
+    /// <summary>Lets go of the values that an answer has made usual in this window.</summary>
+    public void Review(ReadOnlySpan<float> window)
+    {
+        for (var value = 0; value < Math.Min(window.Length, _values.Length); value++)
+        {
+            _values[value] = _values[value].IsGross && WidthsOf(value, window[value]) <= GrossWidths ? default : _values[value];
+        }
+
+        _hoursSinceGross = double.PositiveInfinity;
+        NoteGross(default);
+        if (!_isShown)
+        {
+            _alarm.Clear();
+        }
+    }
+
+    /// <summary>The last window as the checks may see it.</summary>
+    public float[] Hide(float[] window) => IsHiding ? Without(window, value => _values[value] is { IsGross: true, IsHeld: true }) : window;
+
+    /// <summary>An earlier window without its gross values.</summary>
+    /// <param name="onlyHeld">True to keep the values that are not held, such as spikes.</param>
+    public float[] WithoutGross(float[] window, bool onlyHeld) =>
+        onlyHeld && !Array.Exists(_values, static one => one.IsHeld)
+            ? window
+            : Without(window, value => (!onlyHeld || _values[value].IsHeld) && IsGrossIn(window, value));
+
+    /// <summary>True if a value that the checks see is gross in a third of these windows.</summary>
+    public bool IsOftenGross(IReadOnlyList<float[]> windows) =>
+        Enumerable
+            .Range(0, _values.Length)
+            .Any(value => !(IsHiding && _values[value].IsHeld) && 3 * windows.Count(window => IsGrossIn(window, value)) > windows.Count);
+
+    /// <summary>The hidden value that is furthest from its range, with that range; null for none.</summary>
+    public (UsualRange Range, double Widths)? Furthest(float[] window)
+    {
+        if (!IsHiding)
+        {
+            return null;
+        }
+
+        var value = Held.Where(place => _values[place].IsGross).MaxBy(place => WidthsOf(place, NumberOf(place)));
+        var range = new UsualRange(value, NumberOf(value), Homes.Lows[value], Homes.Highs[value], null);
+        return (range, double.MaxNumber(WidthsOf(value, range.Is), BackWidths));
+
+        float NumberOf(int place) => place < window.Length ? window[place] : float.NaN;
+    }
+
+    /// <inheritdoc cref="UsualBehaviour.Change"/>
+    public void Change(int kept, int valueCount)
+    {
+        Homes = Homes.Pick([.. Enumerable.Range(0, valueCount).Select(value => value < kept ? value : -1)]);
+        Array.Resize(ref _values, kept);
+        Array.Resize(ref _values, valueCount);
+        NoteGross(default);
+    }
+
+    /// <summary>The state to store for a restart; null if no value has been gross.</summary>
+    public HoldMemory? Save(TimeSpan now)
+    {
+        GrossValue[] values =
+        [
+            .. _values
+                .Select(static (one, place) => new GrossValue(place, one.IsGross, one.IsHeld, Math.Round(one.Hours, 3)))
+                .Where(static one => one.IsGross || one.Hours > 0),
+        ];
+        var alarm = _alarm.Save(now);
+        return values.Length + alarm.Length == 0 ? null : new(values, alarm, Math.Round(_shownHours, 3));
+    }
+
+    private double WidthsOf(int value, double number) => Homes.WidthsOutside(value, number, _range.Modes);
+
+    private bool IsGrossIn(float[] window, int value) => IsChosen && value < window.Length && WidthsOf(value, window[value]) > GrossWidths;
+
+    private float[] Without(float[] window, Func<int, bool> isHidden) =>
+        [.. window.Select((number, value) => value < _values.Length && isHidden(value) ? float.NaN : number)];
+
+    private void NoteGross(double hours)
+    {
+        _isShown = Array.Exists(_values, static one => one is { IsGross: true, IsHeld: true });
+        _shownHours = _isShown ? _shownHours + hours : 0;
+        _hoursSinceGross = Array.Exists(_values, static one => one.IsGross) ? 0 : _hoursSinceGross + Math.Max(hours, double.Epsilon);
+    }
+}
