@@ -358,6 +358,7 @@ internal sealed record LiveLearning(double Right, double Alone, long Of, IReadOn
 [JsonSerializable(typeof(LiveDeviceList))]
 [JsonSerializable(typeof(LiveEarlierState))]
 [JsonSerializable(typeof(LiveLabel))]
+[JsonSerializable(typeof(LiveFalseAlarm))]
 [JsonSerializable(typeof(LiveModel))]
 [JsonSerializable(typeof(LiveQuestion))]
 [JsonSerializable(typeof(LiveRefusal))]

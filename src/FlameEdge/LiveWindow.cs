@@ -23,6 +23,9 @@ public sealed record LiveWindow(
     /// <summary>The periods that people have labelled, oldest first. All windows of one response share this list.</summary>
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
 
+    /// <summary>The false alarms that the device remembers. All windows of one reply have the same list.</summary>
+    public IReadOnlyList<LiveFalseAlarm> FalseAlarms { get; init; } = [];
+
     /// <summary>
     /// The classes that people can use in an answer. Empty if there are none or the agent does not report them. All windows of one response
     /// share this list.

@@ -47,6 +47,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
 //   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
 //   detector DATA [SET…]                         faults that the detector of unusual behaviour finds (detector-figures)
+//   detector-answers DATA [SET…]                 the same beside the figures with answers (detector-figures --answers)
 //   detector-brief DATA [SET…]                   the same without the table of acceptAfter (ReadmeAlarmTests)
 //   detector-checks DATA [SET…]                  the same without each check in turn (detector-figures --checks)
 //   detector-curve DATA                          the real sets with fewer false alarms asked for (detector-figures --curve)
@@ -190,6 +191,8 @@ static async Task<int?> LiveAsync(string[] args)
     {
         case ["detector" or "detector-brief", var data, .. var sets]:
             return await DetectorFigures.RunAsync(Console.Out, Console.Error, data, sets, isBrief: args[0] != "detector") ? 0 : 1;
+        case ["detector-answers", var data, .. var sets]:
+            return await AnswerFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
         case ["detector-checks", var data, .. var sets]:
             return await CheckFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
         case ["detector-curve", var data]:

@@ -150,6 +150,7 @@ internal static class TopicsPage
         page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", s_historyFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);
         json.Write(typeof(LiveLabel), "History: labels", 4);
+        json.Write(typeof(LiveFalseAlarm), "History: false alarms", 4);
         json.Write(typeof(JournalPage), "Journal", 3);
     }
 }

@@ -3,9 +3,10 @@
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
-# ./test long detector-figures [--data FOLDER] [--checks | --curve] [SET…]
+# ./test long detector-figures [--data FOLDER] [--answers | --checks | --curve] [SET…]
 # Plays recordings with known faults as `flame-edge watch --file` does, and writes artifacts/reports/detector.md. Takes six minutes.
 # With names of sets, such as made-step or nab, it prints only their figures.
+# --answers prints the figures without and with answers instead.
 # --checks prints what each check adds instead. That takes a quarter of an hour.
 # --curve prints the sums over the real sets, for three rates of false alarms.
 # FOLDER has skab/ and nab/ as they are published, and machines/ and real-faults/ as the report describes them.
@@ -17,7 +18,7 @@ detector_figures() {
     shift 2
   fi
   build tests/FlameEdge.Benchmarks
-  if [[ ${1:-} = --checks || ${1:-} = --curve ]]; then
+  if [[ ${1:-} = --answers || ${1:-} = --checks || ${1:-} = --curve ]]; then
     run_benchmark "detector${1#-}" "$data" "${@:2}"
     return
   fi

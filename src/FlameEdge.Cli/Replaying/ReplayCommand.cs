@@ -95,6 +95,7 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
         var outcome = new ReplayOutcome(setup, alarms, replay.Windows, faults is null ? null : new(scores))
         {
             Incidents = replay.Incidents,
+            Covered = replay.Covered,
             Answers = replay.Shift?.Answers,
         };
         setup.Notes.AddRange(RemarksOf(replay, outcome));

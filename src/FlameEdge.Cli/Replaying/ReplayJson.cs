@@ -37,6 +37,13 @@ internal static class ReplayJson
             ["shareInAlarm"] = Rounded(outcome.ShareInAlarm),
             ["shareResting"] = Rounded(outcome.ShareResting),
             ["answers"] = outcome.Answers,
+            ["covered"] = ListOf(outcome.Covered, static one => new JsonObject
+            {
+                ["device"] = one.Device,
+                ["from"] = ReplayFiles.TextOf(one.From),
+                ["to"] = ReplayFiles.TextOf(one.To),
+                ["text"] = one.Text,
+            }),
             ["score"] = outcome.Score is { } score ? Of(score) : null,
             ["notes"] = ListOf(outcome.Setup.Notes, static note => note),
             ["files"] = ListOf(outcome.Files, static file => file),

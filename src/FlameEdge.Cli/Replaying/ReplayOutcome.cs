@@ -21,6 +21,9 @@ internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlar
     /// <inheritdoc cref="Replay.Incidents"/>
     public IReadOnlyList<PlayedIncident> Incidents { get; init; } = [];
 
+    /// <inheritdoc cref="Replay.Covered"/>
+    public IReadOnlyList<CoveredAlarm> Covered { get; init; } = [];
+
     /// <summary>The number of answers of <c>--answer-after</c>; null without that option.</summary>
     public int? Answers { get; init; }
 

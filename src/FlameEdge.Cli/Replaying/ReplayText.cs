@@ -41,7 +41,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         if (outcome.Answers is { } answers && request.AnswerAfter is { } after)
         {
             output.WriteLine(
-                $"{Counted(answers, "false alarm")} got the answer 'usual' after {TimeWords.Of(after)}. These answers are never wrong; people's can be."
+                $"{Counted(answers, "false alarm")} got the answer 'usual' after {TimeWords.Of(after)}, "
+                    + $"which has prevented {Counted(outcome.Covered.Count, "further alarm")}. These answers are never wrong; people's can be."
             );
         }
 

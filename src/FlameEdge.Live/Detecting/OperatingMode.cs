@@ -24,6 +24,9 @@ internal sealed record OperatingMode
     /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
     public bool IsKept { get; init; }
 
+    /// <summary>The id under which that answer is remembered as a false alarm; null for none.</summary>
+    public string? FalseAlarm { get; init; }
+
     /// <summary>Orders the modes by when a window was last nearest to them; the highest is the latest.</summary>
     [JsonIgnore]
     public long LastSeen { get; set; }

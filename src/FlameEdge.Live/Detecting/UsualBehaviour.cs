@@ -144,7 +144,8 @@ internal sealed class UsualBehaviour
     /// <param name="isKept">
     /// False for <c>acceptAfter</c>. The mode then lasts only until the next fit, which finds it in the history.
     /// </param>
-    public void Accept(IReadOnlyList<float[]> windows, bool isKept = true)
+    /// <param name="falseAlarm">The id for <see cref="Unlearn"/>; null for none.</param>
+    public void Accept(IReadOnlyList<float[]> windows, bool isKept = true, string? falseAlarm = null)
     {
         if (windows.Count == 0)
         {
@@ -161,8 +162,11 @@ internal sealed class UsualBehaviour
         }
 
         accepted.LastSeen = ++_judged;
-        _modes = [accepted, .. kept, .. found];
+        _modes = [accepted with { FalseAlarm = falseAlarm }, .. kept, .. found];
     }
+
+    /// <summary>Removes the mode that the answer to a false alarm has made, if there is one.</summary>
+    public void Unlearn(string falseAlarm) => _modes = Array.FindAll(_modes, mode => mode.FalseAlarm != falseAlarm);
 
     /// <summary>Handles windows that a person marked as unusual: removes a mode that an earlier answer made of such windows.</summary>
     public void Reject(IReadOnlyList<float[]> windows) =>

@@ -63,6 +63,17 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
         return [.. reasons.Take(MaxReasons)];
     }
 
+    /// <summary>The values that are beyond the limit of an active check. A check without such limits gives its first value.</summary>
+    public IEnumerable<Finding> Beyond(CheckSet on) =>
+        on.Each()
+            .SelectMany(check =>
+                FindingsOf(check)
+                    .Where(
+                        static (one, place) => (place == 0 && one.AlarmAbove is null) || one.Is > one.AlarmAbove || one.Is < one.AlarmBelow
+                    )
+            )
+            .Where(static one => double.IsFinite(one.Is));
+
     /// <summary>Each value with its usual range.</summary>
     public IReadOnlyList<LiveReason> Limits() => [.. ranges.Select(FindingOf).Select(ReasonOf)];
 

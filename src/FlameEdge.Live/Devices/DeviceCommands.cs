@@ -17,7 +17,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
-        "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, place TEXT, undo, test, forget, "
+        "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, place TEXT, undo, unlearn ID, test, forget, "
         + "limit FIELD above 80, field FIELD unit TEXT, field FIELD name TEXT, successor DEVICE, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
@@ -57,6 +57,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ["place", ..] => Describe(meant, CaptionCommand.Place(CommandText.RestOf(text), CaptionsOf(meant))),
             ["field", .. var field] => Describe(meant, CaptionCommand.Field(field, terms.Described.Names, CaptionsOf(meant))),
             ["successor", _, ..] => HandOver(level, meant[0], CommandText.RestOf(text), now, utc),
+            ["unlearn", var id] => Unlearn(meant, id, utc),
             ["forget"] => Forget(meant),
             _ => Usage,
         };
@@ -79,6 +80,17 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     {
         device.Test(now);
         device.Journal.SignTest();
+    }
+
+    private static string? Unlearn(List<WatchedDevice> meant, string id, DateTimeOffset utc)
+    {
+        if (meant.Find(device => device.Lessons.Unlearn(id, utc)) is not { } found)
+        {
+            return $"no false alarm {ReceivedText.Quote(id)} is remembered; the device's history lists the ids under 'falseAlarms'";
+        }
+
+        found.Answer = new("usual", 0, utc) { Undone = true };
+        return null;
     }
 
     private static void Resume(WatchedDevice device, TimeSpan now)

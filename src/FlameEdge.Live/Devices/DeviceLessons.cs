@@ -17,6 +17,9 @@ internal sealed class DeviceLessons(
     AnswerTargets targets
 )
 {
+    // What lasts longer may be a way in which the machine runs, so the checks learn it.
+    private static readonly TimeSpan s_brief = TimeSpan.FromHours(4);
+
     private bool _isFitForAnswer;
 
     /// <summary>When the device learns its modes again.</summary>
@@ -86,9 +89,18 @@ internal sealed class DeviceLessons(
         var isPresent = answer.IsByTime || sources.Judge(answer, utc);
         targets.Close(answer);
         changes.Judge(answer);
-        if (answer.IsUsual == true)
+        var remembered = answer.IsByTime ? [] : sources.FalseAlarms.Judge(answer);
+        if (remembered is [var only] && only.To - only.From < s_brief && (!isPresent || usual is { IsEnding: true, HasGrossLevel: false }))
         {
-            usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || sources.Periods.Overlaps(answer), isPresent);
+            if (isPresent)
+            {
+                usual.Dismiss();
+            }
+        }
+        else if (answer.IsUsual == true)
+        {
+            var wasAlarm = isPresent || isFitDue || sources.Periods.Overlaps(answer);
+            usual.Accept(answer, windows, wasAlarm, isPresent, remembered is [.., var last] ? last.Id : null);
         }
         else if (answer.IsUsual == false)
         {
@@ -101,6 +113,14 @@ internal sealed class DeviceLessons(
             _isFitForAnswer = true;
             Fits.Hurry();
         }
+    }
+
+    /// <inheritdoc cref="FalseAlarms.FalseAlarmWatch.Unlearn"/>
+    public bool Unlearn(string id, DateTimeOffset utc)
+    {
+        var isKnown = sources.FalseAlarms.Unlearn(id, utc);
+        Count += isKnown ? 1 : 0;
+        return isKnown;
     }
 
     /// <summary>Takes back what an answer has done.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Questions;
 using FlameEdge.Live.Settings;
@@ -82,6 +83,9 @@ internal sealed record DeviceMemory
 
     /// <summary>How unusual the device was.</summary>
     public UnusualMemory? Unusual { get; init; }
+
+    /// <summary>Its false alarms; null for none.</summary>
+    public FalseAlarmMemory? FalseAlarms { get; init; }
 
     /// <summary>The class that the device showed.</summary>
     public ClassMemory? Classes { get; init; }

@@ -78,6 +78,15 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
+    /// <summary>The false alarms that a device remembers.</summary>
+    public IReadOnlyList<LiveFalseAlarm> FalseAlarmsOf(string level, DateTimeOffset utc)
+    {
+        lock (gate)
+        {
+            return devices.At(level)?.FalseAlarms.Shown(utc) ?? [];
+        }
+    }
+
     /// <summary>The names and units of a device's fields.</summary>
     public IReadOnlyList<KeyValuePair<string, LiveField>> CaptionsOf(string level)
     {

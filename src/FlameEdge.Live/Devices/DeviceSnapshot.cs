@@ -12,6 +12,9 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
     /// <summary>The open incident; null for none.</summary>
     public LiveIncident? Incident { get; init; }
 
+    /// <inheritdoc cref="FalseAlarms.FalseAlarmWatch.Cover"/>
+    public string? Cover { get; init; }
+
     /// <summary>The device's topic level.</summary>
     public string? Level { get; init; }
 
@@ -33,6 +36,7 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
         )
         {
             Incident = device.Causes.Incident is { IsOpen: true } open ? open : null,
+            Cover = device.FalseAlarms.Cover,
             Level = device.Level,
             Period = device.Targets.Behaviour,
             IsResting = device.Causes.IsResting(CauseKind.Behaviour),

@@ -122,6 +122,12 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="UsualBehaviour.HasModes"/>
     public bool HasModes => _usual.HasModes;
 
+    /// <summary>Grows with each window, and when a check goes on.</summary>
+    public int Version { get; private set; }
+
+    /// <summary>The time of the last window since the agent's start; null for none.</summary>
+    public DateTimeOffset? WindowTime { get; private set; }
+
     /// <summary>The checks that have gone on at the last <see cref="Tick"/>.</summary>
     public CheckSet Begun { get; private set; }
 
@@ -182,6 +188,8 @@ internal sealed class UsualWatch
     {
         features = _judged.Narrow(features);
         _window = features;
+        WindowTime = utc;
+        Version++;
         _hasNews = true;
         _isJudged = true;
         _restoredOfLimit = null;
@@ -240,6 +248,7 @@ internal sealed class UsualWatch
 
         Joined = _hasNews ? _news.Update(_detector.Rule.Keeps(Check.Record) ? _detector.Daily?.Bands.HugeFields ?? 0 : 0, now) : 0;
         Begun = new(_alarms.On.Bits & ~before.Bits);
+        Version += Begun.Bits == 0 ? 0 : 1;
         _isChanged |= _alarms.On != before;
 
         // After a rest, a known fault may show for hours before a check goes on. The checks must not learn it meanwhile.
@@ -312,7 +321,8 @@ internal sealed class UsualWatch
     /// <param name="answer">Provides the period of the windows.</param>
     /// <param name="wasAlarm">True if there was an alarm in that period.</param>
     /// <param name="isPresent">True if that is the present alarm. It ends at once.</param>
-    public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent)
+    /// <param name="falseAlarm">The id under which the answer is remembered; null for none.</param>
+    public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent, string? falseAlarm = null)
     {
         // An answer to a further fault is not about the held change.
         var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
@@ -321,7 +331,7 @@ internal sealed class UsualWatch
         // Windows that are already usual need no new mode.
         if ((!keepsGross && _hold.IsGross) || windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
-            _usual.Accept([.. windows.Select(Whole)], isKept: !answer.IsByTime);
+            _usual.Accept([.. windows.Select(Whole)], isKept: !answer.IsByTime, falseAlarm);
         }
 
         if (wasAlarm)
@@ -349,6 +359,16 @@ internal sealed class UsualWatch
             Review();
         }
     }
+
+    /// <summary>Turns the checks off without a lesson, because people have called an alarm false whose cause is over.</summary>
+    public void Dismiss()
+    {
+        _alarms.Clear();
+        Review();
+    }
+
+    /// <inheritdoc cref="UsualBehaviour.Unlearn"/>
+    public void Unlearn(string falseAlarm) => _usual.Unlearn(falseAlarm);
 
     /// <summary>Handles windows that people have marked as unusual.</summary>
     /// <param name="answer">Provides the period of the windows.</param>
@@ -381,6 +401,10 @@ internal sealed class UsualWatch
             Held = _hold.Furthest(_window)?.Range,
             IsBesideHeld = IsBesideHold,
         }.Of(_alarms.On, isBegunFirst ? Begun : default);
+
+    /// <inheritdoc cref="AlarmReasons.Beyond"/>
+    public IEnumerable<Finding> Findings() =>
+        new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily).Beyond(_alarms.On);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, JudgedRanges(), null).Limits();

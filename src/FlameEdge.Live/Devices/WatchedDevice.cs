@@ -1,6 +1,7 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.Captions;
+using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
@@ -146,6 +147,9 @@ internal sealed class WatchedDevice
         get => _silence.Successor;
         set => _silence.Successor = value;
     }
+
+    /// <summary>The false alarms that it remembers.</summary>
+    public FalseAlarmWatch FalseAlarms => _sources.FalseAlarms;
 
     /// <summary>Its fixed limits.</summary>
     public LimitWatch Limits => _sources.Limits;

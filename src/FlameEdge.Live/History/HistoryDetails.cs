@@ -11,6 +11,9 @@ internal sealed record HistoryDetails(int Days, IReadOnlyList<ValueRanges?> Usua
     /// <summary>The lowest and the highest values of each row; empty if the rows are windows.</summary>
     public IReadOnlyList<ValueRanges> Extremes { get; init; } = [];
 
+    /// <summary>The false alarms that the device remembers, whatever the period is.</summary>
+    public IReadOnlyList<LiveFalseAlarm> FalseAlarms { get; init; } = [];
+
     /// <summary>The names and units of the fields. A device's state has only those of the few values that it shows.</summary>
     public IReadOnlyList<KeyValuePair<string, LiveField>> Shown { get; init; } = [];
 }

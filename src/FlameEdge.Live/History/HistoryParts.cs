@@ -33,6 +33,7 @@ internal static class HistoryParts
         "shown",
         "states",
         "labels",
+        "falseAlarms",
         "classes",
     ];
 
@@ -79,6 +80,7 @@ internal static class HistoryParts
 
         parts.AddRange(PartsOf("states", states ?? [], LiveJson.Default.LiveEarlierState));
         parts.AddRange(PartsOf("labels", labels ?? [], LiveJson.Default.LiveLabel));
+        parts.AddRange(PartsOf("falseAlarms", details?.FalseAlarms ?? [], LiveJson.Default.LiveFalseAlarm));
         if (classes is { Count: > 0 })
         {
             parts.Add(

@@ -62,6 +62,9 @@ internal sealed class DeviceJournal(string name, Action<string, JournalEntry> wr
     /// <summary>Records a fault that raises no alarm, because the device is paused.</summary>
     public void Mute(CauseKind kind, string text) => Write(new("muted", text) { Kind = LiveAlarm.Kinds[(int)kind] });
 
+    /// <summary>Records unusual behaviour that raises no alarm, because it is like a false alarm.</summary>
+    public void Cover(string text) => Write(new("covered", text) { Kind = LiveAlarm.Kinds[(int)CauseKind.Behaviour] });
+
     public void Note(LiveNote note)
     {
         Write(new("note", note.Text));

@@ -12,8 +12,12 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     private readonly List<PlayedIncident> _incidents = [];
     private PlayedWindow? _window;
     private string? _unusualId;
+    private bool _isCovered;
 
     public string Name => name;
+
+    /// <summary>The unusual behaviour that was like a false alarm.</summary>
+    public List<CoveredAlarm> Covered { get; } = [];
 
     /// <summary>The time of its last row so far.</summary>
     public DateTimeOffset LastRow { get; set; }
@@ -45,6 +49,16 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
         }
 
         FollowIncident(glance, now);
+        if (_isCovered)
+        {
+            Covered[^1] = Covered[^1] with { To = now };
+        }
+        else if (glance.Cover is { } text)
+        {
+            Covered.Add(new(name, now, now, text));
+        }
+
+        _isCovered = glance.Cover is not null;
     }
 
     /// <summary>

@@ -70,6 +70,9 @@ internal sealed class Replay
     /// <summary>After the last row, the incidents in the order of their starts. Those of missing values alone are left out.</summary>
     public IReadOnlyList<PlayedIncident> Incidents { get; private set; } = [];
 
+    /// <summary>The unusual behaviour that was like a false alarm, in the order of its starts.</summary>
+    public IReadOnlyList<CoveredAlarm> Covered => [.. _devices.SelectMany(static device => device.Covered).OrderBy(static one => one.From)];
+
     /// <summary>The device of this name; null for none.</summary>
     public PlayedDevice? Named(string name) => Array.Find(_devices, device => device.Name == name);
 

@@ -24,6 +24,9 @@ internal sealed record HistoryReply(
     /// <summary>The periods that people have labelled.</summary>
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
 
+    /// <summary>The false alarms that the device remembers.</summary>
+    public IReadOnlyList<LiveFalseAlarm> FalseAlarms { get; init; } = [];
+
     /// <summary>The mode at each time, such as <c>RUN</c>; empty if the device has none.</summary>
     public IReadOnlyList<string?> Modes { get; init; } = [];
 
@@ -48,6 +51,7 @@ internal sealed record HistoryReply(
         return new(from, to, [.. windows.Select(static window => window.Time)], signals, first.States, first.Classes)
         {
             Labels = first.Labels,
+            FalseAlarms = first.FalseAlarms,
             Modes = windows.Any(static window => window.Mode is not null) ? [.. windows.Select(static window => window.Mode)] : [],
             Hours = first.Hours,
             Days = first.Days,

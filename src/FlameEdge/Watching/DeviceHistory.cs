@@ -41,6 +41,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         Period? period = null;
         var states = ListOf(parts, "states", static state => state.Deserialize(LiveJson.Default.LiveEarlierState));
         var labels = ListOf(parts, "labels", static label => label.Deserialize(LiveJson.Default.LiveLabel));
+        var falseAlarms = ListOf(parts, "falseAlarms", static one => one.Deserialize(LiveJson.Default.LiveFalseAlarm));
         var classes = ListOf(parts, "classes", static name => name.GetString());
         foreach (var (index, row) in parts.SelectMany(static part => part.GetProperty("rows").EnumerateArray()).Index())
         {
@@ -51,6 +52,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             {
                 States = states,
                 Labels = labels,
+                FalseAlarms = falseAlarms,
                 Classes = classes,
                 UsualThen = period?.Range is { } range ? ranges.ElementAtOrDefault(range) : null,
                 Shown = shown,

@@ -191,6 +191,8 @@ public sealed class WatchFileTests : Tool
     [InlineData("--set fields=[\"oyl\"]", ExitCode.BadData, "there is no column 'oyl'")]
     [InlineData("--device machine", ExitCode.BadData, "there is no column 'machine'")]
     [InlineData("--time-zone Mars/Olympus", ExitCode.BadJob, "no such zone")]
+    [InlineData("--answer-after 8h", ExitCode.BadJob, "--answer-after needs --faults or --label")]
+    [InlineData("--label state --answer-after 7d", ExitCode.BadJob, "must be a time of up to 6 days")]
     [InlineData("--keep press", ExitCode.BadJob, "--keep needs --telemetry")]
     [InlineData("--telemetry {}agent.json --dataset ovens", ExitCode.BadJob, "choose one with --dataset: presses")]
     [InlineData("--telemetry {}agent.json --keep a --state {} --set window.samples=5", ExitCode.BadJob, "could not use what is learned")]
@@ -202,6 +204,36 @@ public sealed class WatchFileTests : Tool
         var words = options.Split(' ').Select(word => word.Replace("{}", $"{Folder}/", StringComparison.Ordinal));
 
         (await WatchAsync(["--file", Recording(), .. words])).IsRefusal(code, why);
+    }
+
+    [Fact]
+    public async Task A_shift_answers_the_false_alarm_and_not_the_fault()
+    {
+        var random = new PortableRandom(5);
+        var lines =
+            from row in Enumerable.Range(0, 16 * 144)
+            let time = new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero).AddMinutes(10 * row)
+            let oil = 40
+                + random.NextDouble()
+                + time switch
+                {
+                    { Day: 10 or 12, Hour: 3 } => 10,
+                    { Day: 14, Hour: 3 } => -10,
+                    { Day: 16, Hour: 3 } => -10,
+                    _ => 0,
+                }
+            select string.Create(CultureInfo.InvariantCulture, $"{time:yyyy-MM-dd HH:mm},{oil:0.00},{(oil < 35 ? "cold" : "ok")}");
+        var file = Write("press.csv", $"time,oil,state\n{string.Join('\n', lines)}");
+
+        var (_, output, _) = await WatchAsync("--file", file, "--label", "state", "--answer-after", "8h", "--format", "json");
+
+        var result = JsonElement.Parse(output);
+        var days = result.GetProperty("alarms").EnumerateArray().Select(static alarm => Text(alarm, "from")?[8..10]);
+        var covered = Assert.Single(result.GetProperty("covered").EnumerateArray());
+        Assert.Equal("10 14 16", string.Join(' ', days));
+        Assert.Equal(1, result.GetProperty("answers").GetInt32());
+        Assert.StartsWith("2026-03-12T03:00", Text(covered, "from"), StringComparison.Ordinal);
+        Assert.StartsWith("like the false alarm of 10 March: oil", Text(covered, "text"), StringComparison.Ordinal);
     }
 
     [Fact]

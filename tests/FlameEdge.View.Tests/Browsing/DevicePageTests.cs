@@ -38,6 +38,19 @@ public class DevicePageTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task A_remembered_false_alarm_is_listed_and_taken_back()
+    {
+        await using var fleet = await StartAsync();
+        await using var agent = await RememberingAsync(fleet);
+        await using var tab = await OpenAsync(fleet);
+        await tab.UntilAsync("document.querySelector('.remembered td')?.textContent === '<b>heat</b> up to 4 too high'");
+
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("Take back"));
+
+        await tab.UntilAsync("document.querySelector('.remembered .report').textContent === 'Sent: unlearn f17.'");
+    }
+
+    [Fact]
     public async Task A_chart_is_saved_as_a_table_and_as_a_picture()
     {
         await using var fleet = await StartAsync();
@@ -131,7 +144,8 @@ public class DevicePageTests(Chromium chromium)
             "values":["{{Signal}}"],"usual":[[0,2]],"rows":[["{{TextOf(0)}}",0.123457],["{{TextOf(1)}}",1],["{{TextOf(2)}}",2],["{{TextOf(
                 3
             )}}",3],["{{TextOf(4)}}",null],["{{TextOf(5)}}",5],["{{TextOf(6)}}",6]],
-            "states":[{"time":"{{TextOf(0)}}","kind":"class","text":"=1+1, worn"}],"classes":["fine","worn"]
+            "states":[{"time":"{{TextOf(0)}}","kind":"class","text":"=1+1, worn"}],"classes":["fine","worn"],
+            "falseAlarms":[{"id":"f17","time":"2026-05-03T10:00:00Z","until":"2027-06-07T10:00:00Z","text":"<b>heat</b> up to 4 too high"}]
             """
         );
     }

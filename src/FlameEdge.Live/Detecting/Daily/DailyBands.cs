@@ -150,9 +150,7 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
         Array.ForEach(Array.FindAll(_bands, static band => band.IsKnown), static band => band.Limit.EndDay());
     }
 
-    /// <summary>
-    /// Handles an alarm that people marked as usual. The bands include the extremes of its days for as long as those days are kept.
-    /// </summary>
+    /// <summary>Handles an alarm that counts as usual. The bands include the extremes of its days for three days.</summary>
     public void Accept(AcceptedChange change)
     {
         if (HasDay && _today.Overlaps(change.From, change.To))
@@ -168,7 +166,7 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
         var fewest = change.IsByTime ? rows.Count * PartOfChange : Math.Min(rows.Count, 1);
         _days
             .FindAll(day => day.Overlaps(change.From, change.To))
-            .ForEach(day => day.Accept(change.IsByTime, value => !Record.IsCalm(value) || beyond[value] >= fewest));
+            .ForEach(day => day.Accept(value => !Record.IsCalm(value) || beyond[value] >= fewest));
         Fit();
     }
 

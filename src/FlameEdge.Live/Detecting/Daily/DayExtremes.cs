@@ -9,7 +9,7 @@ internal sealed class DayExtremes(int length)
     private const int ForGood = 1;
 
     // A level that lasts for this many days is within the bands anyway.
-    private const int DaysByTime = 3;
+    private const int DaysAccepted = 3;
 
     // People can answer about the last week.
     private const int DaysWithheld = 8;
@@ -20,7 +20,7 @@ internal sealed class DayExtremes(int length)
     private long _fromTicks = long.MaxValue;
     private long _toTicks = long.MinValue;
 
-    // 0 without an acceptance, ForGood after an answer, and above that the days that an acceptance by time has left.
+    // 0 without an acceptance, ForGood for an answer that an older agent stored, and above that the days that an acceptance has left.
     private int _accepted;
 
     /// <summary>The lowest numbers, one signal after the other.</summary>
@@ -73,13 +73,13 @@ internal sealed class DayExtremes(int length)
     }
 
     /// <summary>Marks the day's alarm as usual. Each jump then also counts in the opposite direction, so the return is usual too.</summary>
-    /// <param name="isByTime">True for <c>acceptAfter</c>. That holds for a few days, so a fault that has passed is found again.</param>
+    /// <remarks>That holds for a few days, so a fault that has passed is found again.</remarks>
     /// <param name="isMeant">True for a value whose gross extremes are accepted too.</param>
-    public void Accept(bool isByTime, Func<int, bool> isMeant)
+    public void Accept(Func<int, bool> isMeant)
     {
         var count = length / BandSignals.Signals;
         Release(isMeant);
-        _accepted = isByTime && _accepted != ForGood ? ForGood + DaysByTime : ForGood;
+        _accepted = _accepted == ForGood ? ForGood : ForGood + DaysAccepted;
         foreach (var at in Enumerable.Range((int)BandSignal.Jump * count, count))
         {
             Highs[at] = Math.Max(Highs[at], -Lows[at]);
@@ -110,7 +110,7 @@ internal sealed class DayExtremes(int length)
     {
         state.Number(ref _fromTicks);
         state.Number(ref _toTicks);
-        _accepted = state.Count(_accepted, ForGood + DaysByTime);
+        _accepted = state.Count(_accepted, ForGood + DaysAccepted);
         state.OfValues<float>(Lows, BandSignals.Signals);
         state.OfValues<float>(Highs, BandSignals.Signals);
         if (state.Version >= DailyChecks.WithFar)

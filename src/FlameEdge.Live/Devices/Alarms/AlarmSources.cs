@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -41,6 +42,7 @@ internal sealed class AlarmSources
         Limits = new(terms, shown, memory);
         Incident = new(terms, shown, usual, States, Limits, memory);
         Acceptance = new(terms, usual, memory, ask, IsAcceptanceBarred);
+        FalseAlarms = new(terms, usual, journal, memory?.FalseAlarms);
         Test = new(shown, usual);
         Alarm = new(
             shown,
@@ -59,7 +61,7 @@ internal sealed class AlarmSources
                     ),
                     NamedAt
                 ),
-                (new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour), AcknowledgementOfClass),
+                (new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour, FalseAlarms), AcknowledgementOfClass),
                 (Test, null),
             ],
             Incident,
@@ -83,6 +85,8 @@ internal sealed class AlarmSources
     public AlarmPeriods Periods { get; }
 
     public LevelAcceptance Acceptance { get; }
+
+    public FalseAlarmWatch FalseAlarms { get; }
 
     public StateWatch States { get; }
 
@@ -162,6 +166,7 @@ internal sealed class AlarmSources
     public void Undo(GivenAnswer answer)
     {
         Acceptance.Undo(answer);
+        FalseAlarms.Undo(answer);
         if (answer.Class is { } fault && Incident.Life.Named.Contains(fault))
         {
             Alarm.Unname(fault);
@@ -204,6 +209,7 @@ internal sealed class AlarmSources
             LimitFaults = Limits.Faults.Save(),
             Series = Acceptance.Series,
             Accepted = Acceptance.Last,
+            FalseAlarms = FalseAlarms.Save(),
             AlarmFrom = Periods.Present?.From,
             AlarmTo = Alarm.IsResting(CauseKind.Class) || Alarm.IsResting(CauseKind.Behaviour) ? Periods.Present?.To : null,
             AlarmClass = AlarmClass,

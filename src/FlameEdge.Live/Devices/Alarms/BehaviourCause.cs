@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -7,8 +8,14 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <summary>The cause for unusual behaviour.</summary>
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="mode">The mode in which the cause began.</param>
-internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance, AlarmMode mode)
-    : ICauseSource
+internal sealed class BehaviourCause(
+    ShownName shown,
+    UsualWatch usual,
+    ClassWatch classes,
+    LevelAcceptance acceptance,
+    AlarmMode mode,
+    FalseAlarmWatch falseAlarms
+) : ICauseSource
 {
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
@@ -37,6 +44,12 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
     {
         _rested = null;
+        falseAlarms.Look(cause is not null, time.Utc);
+        if (falseAlarms.Cover is not null)
+        {
+            return Verdict.Absent;
+        }
+
         _hasBegunAway = mode.IsAway && usual.IsOn && (_hasBegunAway || usual.Begun.Bits != 0);
         if (
             cause is not null

@@ -11,6 +11,7 @@ import { History } from "./history.js";
 import { Labels } from "./labels.js";
 import { captionOf, lineOf, timesOf } from "./lines.js";
 import { Period } from "./period.js";
+import { Remembered } from "./remembered.js";
 import { SignalChoice, urgentSignals } from "./signals.js";
 
 // An agent stores single windows for this many hours.
@@ -31,6 +32,7 @@ export class Past {
   #signals = new SignalChoice(names => this.#choose({ signals: names }));
   #period = new Period((from, to) => this.#choose({ period: [from, to] }));
   #labels = new Labels(period => this.#visit(period));
+  #remembered = new Remembered(() => this.row);
   #marks = new Marks(() => this.#draw());
   #time = new TimeChoice(change => this.#choose(change));
   #beside = new Beside(() => this.#draw());
@@ -62,6 +64,7 @@ export class Past {
       element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again),
       this.#period.element,
       this.#labels.element,
+      this.#remembered.element,
       this.#marks.element);
     this.follow();
   }
@@ -159,6 +162,7 @@ export class Past {
       nothing: answer === null && isReading ? "Asking the agent…" : "No values",
     });
     this.#labels.show(answer?.labels ?? []);
+    this.#remembered.show(answer?.falseAlarms ?? []);
     this.#showPeriod();
     this.#tell(times);
   }

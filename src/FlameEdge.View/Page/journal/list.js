@@ -12,6 +12,7 @@ const events = new Map(Object.entries({
   repaired: ["Repaired", "note"],
   test: ["Test alarm", "test"],
   muted: ["While paused", "warning"],
+  covered: ["No alarm", "note"],
   acknowledged: ["Acknowledged", "seen"],
   note: ["Note", "note"],
   answered: ["Answered", "question"],

@@ -39,7 +39,7 @@ export class Choices {
       this.#firstOf(row),
       canName ? { label: "Name the fault", press: () => this.#unfold(this.answers.element) }
         : { label: "Add a note", press: () => this.#unfold(this.#noting) },
-      canDismiss ? { label: "False alarm", effect: "This behaviour raises no alarm again.", press: () => this.#dismiss() }
+      canDismiss ? { label: "False alarm", effect: "The same again raises no alarm for 400 days.", press: () => this.#dismiss() }
         : this.#command("Pause 8 hours", "No alarms and no learning in this time.", "pause 8h"),
     ];
     if (canName) {

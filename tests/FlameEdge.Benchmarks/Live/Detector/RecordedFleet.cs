@@ -20,6 +20,17 @@ internal sealed record RecordedFleet(
     /// <inheritdoc cref="ScoreRules.Excused"/>
     public IReadOnlyList<KnownFault> Excused { get; init; } = [];
 
+    /// <summary>The time after which a false alarm is answered; null for no answers.</summary>
+    public TimeSpan? AnswerAfter { get; init; }
+
+    private ScoreRules Rules =>
+        ScoreRules.Of(Settings.PlanOf(Fields, Devices), Pace) with
+        {
+            From = Settings.ScoreFrom,
+            Slack = TimeSpan.FromHours(Settings.SlackHours),
+            Excused = Excused,
+        };
+
     /// <summary>
     /// Reads a folder with a <c>DEVICE.csv.gz</c> for each machine, <c>faults.csv</c>, <c>set.json</c> and perhaps <c>excused.csv</c>.
     /// </summary>
@@ -40,12 +51,7 @@ internal sealed record RecordedFleet(
     /// <summary>A score for each device, before its first window.</summary>
     public DeviceScore[] NewScores()
     {
-        var rules = ScoreRules.Of(Settings.PlanOf(Fields, Devices), Pace) with
-        {
-            From = Settings.ScoreFrom,
-            Slack = TimeSpan.FromHours(Settings.SlackHours),
-            Excused = Excused,
-        };
+        var rules = Rules;
         return [.. Devices.Select((name, place) => new DeviceScore(name, Rows.First(row => row.Device == place).Time, Faults, rules))];
     }
 
@@ -54,7 +60,10 @@ internal sealed record RecordedFleet(
     public async Task<(DeviceScore[] Scores, IReadOnlyList<PlayedAlarm> Alarms)> PlayAsync(Action<PlayedWindow>? takeWindow = null)
     {
         var scores = NewScores();
-        var replay = new Replay(Settings.PlanOf(Fields, Devices), Rows[0].Time, Take, static _ => { });
+        var replay = new Replay(Settings.PlanOf(Fields, Devices), Rows[0].Time, Take, static _ => { })
+        {
+            Shift = AnswerAfter is { } after ? new(after, Faults, Rules) : null,
+        };
         return (scores, await replay.PlayAsync(Rows, CancellationToken.None));
 
         void Take(PlayedWindow window)
