@@ -90,7 +90,7 @@ internal sealed class DeviceLessons(
         targets.Close(answer);
         changes.Judge(answer);
         var remembered = answer.IsByTime ? [] : sources.FalseAlarms.Judge(answer);
-        if (remembered is [var only] && only.To - only.From < s_brief && (!isPresent || usual is { IsEnding: true, HasGrossLevel: false }))
+        if (remembered is [{ IsLevel: false } only] && only.To - only.From < s_brief)
         {
             if (isPresent)
             {

@@ -42,9 +42,13 @@ internal sealed class UsualWatch
         _differences = memory?.Usual?.Differences ?? [];
         var learned = memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds));
         _usual = new(_settings, Names.Length, learned);
-        var homes = learned?.Homes?.Pick([.. Enumerable.Range(0, Names.Length)]) ?? HomeRanges.Unknown(Names.Length);
+        var homes = (learned?.Homes ?? HomeRanges.None).With(Names.Length, Names.Length);
         _hold = new(_settings, _usual, homes, learned?.Hold, now);
-        FollowHomes([]);
+        if (learned?.Homes is null)
+        {
+            FollowHomes([]);
+        }
+
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _news = new(_settings, _alarms.IsOn);
@@ -307,7 +311,8 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
     {
-        if (!_hold.IsHiding)
+        // The history lacks the work of a machine that is gross in each shift. Its modes must not forget that.
+        if (!_hold.Held.Any())
         {
             _usual.Learn([.. rows.Select(ForFit)], age);
             FollowHomes(_window);
@@ -327,6 +332,8 @@ internal sealed class UsualWatch
         // An answer to a further fault is not about the held change.
         var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
         windows = [.. windows.Select(_judged.Narrow).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
+
+        _hold.NoteAccepted(windows);
 
         // Windows that are already usual need no new mode.
         if ((!keepsGross && _hold.IsGross) || windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
@@ -359,6 +366,9 @@ internal sealed class UsualWatch
             Review();
         }
     }
+
+    /// <summary>Notes that a value's new level counts as usual, so that further changes add to it.</summary>
+    public void NoteMoved(string value) => _hold.Homes.Moved.Add(Array.IndexOf(Names, value));
 
     /// <summary>Turns the checks off without a lesson, because people have called an alarm false whose cause is over.</summary>
     public void Dismiss()
@@ -424,7 +434,7 @@ internal sealed class UsualWatch
         };
         var differences = _differences.Length == 0 ? null : _differences;
         var learned = _usual.Save() with { Values = [.. _terms.Values], Judged = _judged.Some, Differences = differences };
-        return (learned with { Homes = _hold.Homes.Pick([.. Enumerable.Range(0, Names.Length)]), Hold = _hold.Save(now) }, last);
+        return (learned with { Homes = _hold.Homes.With(Names.Length, Names.Length), Hold = _hold.Save(now) }, last);
     }
 
     /// <summary>The state of the daily checks; null without them. From this call on it counts as stored.</summary>
@@ -474,7 +484,7 @@ internal sealed class UsualWatch
 
     private HistoryRow ForFit(HistoryRow row)
     {
-        var whole = _hold.WithoutGross(Whole(_judged.Narrow(row.Values)), onlyHeld: true);
+        var whole = Whole(_judged.Narrow(row.Values));
         var values = _detector.Levels?.Spikes.Without(whole) ?? whole;
         return values == row.Values ? row : row with { Values = values };
     }

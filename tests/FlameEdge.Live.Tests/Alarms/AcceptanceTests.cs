@@ -17,14 +17,14 @@ public sealed class AcceptanceTests
     public async Task A_step_on_Friday_evening_is_a_question_on_Monday_and_can_be_taken_back()
     {
         await PlayAsync(11.75, static _ => 50);
-        await PlayAsync(0.9, static _ => 70);
+        await PlayAsync(0.9, static _ => 52);
         Assert.EndsWith("counts as usual after 24 h unless you answer 'unusual'", _agent.Alarm("a")?.Text, StringComparison.Ordinal);
 
         await using (var webhook = await _agent.NotifyAsync())
         {
-            await PlayAsync(0.3, static _ => 70);
+            await PlayAsync(0.3, static _ => 52);
             Assert.StartsWith(
-                "ended a: oil went from 50 to 70, and the new level now counts as usual",
+                "ended a: oil went from 50 to 52, and the new level now counts as usual",
                 (await webhook.LinesAsync())[^1],
                 StringComparison.Ordinal
             );
@@ -32,11 +32,11 @@ public sealed class AcceptanceTests
 
         _agent.Notifier = null;
         await _agent.StartAsync();
-        await PlayAsync(1.6, static _ => 70);
+        await PlayAsync(1.6, static _ => 52);
         Assert.True(_agent.Shown("a") is { Alarm: false, Question: not null });
 
         Assert.Null(_agent.Monitor.Requests.Answer("a", "unusual"));
-        await PlayAsync(5, static _ => 70);
+        await PlayAsync(5, static _ => 52);
         Assert.Equal(["unusual"], _agent.Kinds());
         await PlayAsync(0.5, static _ => 50);
         Assert.True(_agent.Shown("a") is { Alarm: false, Ended: null });
@@ -48,12 +48,12 @@ public sealed class AcceptanceTests
     public async Task What_a_person_or_the_device_calls_a_fault_is_never_accepted(string? answer, int trip)
     {
         await PlayAsync(3, static _ => 50);
-        await PlayAsync(0.2, static _ => 70);
+        await PlayAsync(0.2, static _ => 52);
         _agent.Say($"'trip':{trip}");
         Assert.Null(answer is null ? null : _agent.Monitor.Requests.Answer("a", answer));
-        await PlayAsync(1, static _ => 70);
+        await PlayAsync(1, static _ => 52);
         await _agent.StartAsync();
-        await PlayAsync(4, static _ => 70);
+        await PlayAsync(4, static _ => 52);
 
         Assert.Contains("unusual", _agent.Kinds());
         Assert.DoesNotContain("counts as usual", _agent.Shown("a")?.Text, StringComparison.Ordinal);
@@ -83,11 +83,11 @@ public sealed class AcceptanceTests
     [Fact]
     public async Task A_value_that_still_moves_away_is_accepted_only_when_it_has_come_to_rest()
     {
-        await PlayAsync(4, static _ => 50);
-        await PlayAsync(5, static days => 60 + (2 * days));
+        await PlayAsync(4, static _ => 5);
+        await PlayAsync(2, static days => 5.3 + (0.3 * days));
         Assert.Empty(_agent.Ended);
 
-        await PlayAsync(2, static _ => 70);
+        await PlayAsync(2, static _ => 5.9);
         Assert.Equal("accepted", _agent.Shown("a")?.Ended?.Reason);
     }
 

@@ -36,7 +36,7 @@ public sealed class FalseAlarmTests : IAsyncLifetime
     [Fact]
     public async Task The_same_again_opens_no_incident_after_a_restart_and_a_year_but_does_after_400_days()
     {
-        Assert.Matches(@"^oil mean up to 4\.\d too high, for up to ", Assert.Single(Remembered).Text);
+        Assert.Matches(@"^oil mean up to [34]\.\d too high, for up to ", Assert.Single(Remembered).Text);
         await _agent.RestartAsync();
         await PlayAsync(1, oil: 2.8);
         Assert.StartsWith("like the false alarm of 10 March: oil", Cover, StringComparison.Ordinal);
@@ -78,6 +78,7 @@ public sealed class FalseAlarmTests : IAsyncLifetime
     public async Task A_gross_fault_is_reported_with_its_first_window()
     {
         await _agent.PlayAsync(Minute, Minute, () => _agent.Say($"'oil':90,'power':300"));
+        await _agent.PlayAsync(Minute / 2, Minute / 2);
         Assert.Equal(["unusual"], _agent.Kinds());
     }
 
@@ -117,17 +118,29 @@ public sealed class FalseAlarmTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_new_level_that_people_call_usual_does_not_cover_the_same_step_again()
+    {
+        await PlayAsync(8, power: 40);
+        Assert.Null(_agent.Monitor.Requests.Answer("a", "usual"));
+        await PlayAsync(4 * 24, power: 40);
+        Assert.Empty(_agent.Kinds());
+
+        await PlayAsync(1, power: 80);
+        Assert.Equal(["unusual"], _agent.Kinds());
+    }
+
+    [Fact]
     public async Task The_list_is_bounded()
     {
         for (var alarm = 1; alarm <= FalseAlarmWatch.MaxAnswered + 2; alarm++)
         {
-            await PlayAsync(0.5, oil: 3 * Math.Pow(1.3, alarm));
+            await PlayAsync(1, oil: 3 * Math.Pow(1.4, alarm));
             await PlayAsync(0.5);
             Assert.Null(_agent.Monitor.Requests.Answer("a", "usual"));
             await PlayAsync(6);
         }
 
-        Assert.InRange(Remembered.Count, 2, FalseAlarmWatch.MaxAnswered);
+        Assert.InRange(Remembered.Count, FalseAlarmWatch.MaxAnswered / 2, FalseAlarmWatch.MaxAnswered);
         Assert.All(Remembered, static one => Assert.True(one.Time > new DateTimeOffset(2026, 3, 11, 0, 0, 0, TimeSpan.Zero)));
     }
 

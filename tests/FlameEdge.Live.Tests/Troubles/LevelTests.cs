@@ -25,11 +25,16 @@ public sealed class LevelTests
     [InlineData(100, "100 times larger")]
     public async Task A_change_of_unit_is_named_and_a_doubled_value_is_found_two_days_after_its_acceptance(double factor, string words)
     {
-        var alarms = await PlayAsync(13, day => Cycle(day) * (day > 8.4 ? factor : 1) * (day is > 11.4 and < 11.65 ? 2 : 1));
+        // A larger unit is a gross change, which only a person can accept.
+        var alarms = await PlayAsync(
+            13,
+            day => Cycle(day) * (day > 8.4 ? factor : 1) * (day is > 11.4 and < 11.65 ? 2 : 1),
+            answerAfter: factor > 1 ? 1 : null
+        );
 
         Assert.Equal([8, 11], DaysOf(alarms));
         Assert.Contains($"({words}: perhaps a change of unit)", alarms[0].Why, StringComparison.Ordinal);
-        Assert.Contains(words, alarms[0].End?.Text, StringComparison.Ordinal);
+        Assert.Contains(factor > 1 ? "answered" : words, alarms[0].End?.Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -76,13 +81,34 @@ public sealed class LevelTests
     [Fact]
     public async Task A_new_load_in_every_shift_is_accepted()
     {
-        var alarms = await PlayAsync(35, static day => day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? (day > 17 ? 150 : 60) : 3);
+        var alarms = await PlayAsync(35, static day => day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? (day > 17 ? 72 : 60) : 3);
 
         Assert.True(alarms.Any(static alarm => alarm.End?.Reason == "accepted" && alarm.Ended() < 23), alarms.Lines());
         Assert.True(
             !alarms.Any(static alarm => alarm.Began() > 23 && alarm.Alarm.Because[0].Check is not ("clock" or "week")),
             alarms.Lines()
         );
+    }
+
+    [Fact]
+    public async Task Small_rises_in_the_shifts_add_up_and_the_repair_is_no_alarm()
+    {
+        var alarms = await PlayAsync(77, static day =>
+            day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? 60 + (day is > 14 and < 63 ? 8 * Math.Floor((day - 7) / 7) : 0) : 3
+        );
+
+        Assert.Equal("accepted", alarms.First(static alarm => alarm.Began() > 14 && alarm.End is not null).End?.Reason);
+        Assert.True(!alarms.Any(static alarm => alarm.Ended() is > 28 and < 63 && alarm.End?.Reason == "accepted"), alarms.Lines());
+        Assert.True(alarms.Any(static alarm => alarm.Began() < 60.6 && alarm.Ended() > 60.6), alarms.Lines());
+        Assert.True(alarms[^1].Ended() < 71, alarms.Lines());
+    }
+
+    [Fact]
+    public async Task Work_after_three_weeks_of_holiday_is_not_gross()
+    {
+        var alarms = await PlayAsync(56, static day => day is < 14 or > 35 && day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? 60 : 3);
+
+        Assert.All(alarms, static alarm => Assert.DoesNotContain("too large", alarm.Alarm.Text, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -125,8 +151,8 @@ public sealed class LevelTests
 
     private double Noisy(double number) => number * (1 + (0.01 * _random.Normal()));
 
-    private Task<IReadOnlyList<PlayedAlarm>> PlayAsync(int days, Func<double, double> level) =>
-        MadeRecording.PlayAsync(["oil"], days, TimeSpan.FromMinutes(30), day => [Noisy(level(day))]);
+    private Task<IReadOnlyList<PlayedAlarm>> PlayAsync(int days, Func<double, double> level, double? answerAfter = null) =>
+        MadeRecording.PlayAsync(["oil"], days, TimeSpan.FromMinutes(30), day => [Noisy(level(day))], answerAfter);
 
     private Task<IReadOnlyList<PlayedAlarm>> PlayGearAsync(int days, Func<double, double> fault) =>
         MadeRecording.PlayAsync(["power", "oil", "bearing", "speed"], days, TimeSpan.FromMinutes(30), day =>

@@ -12,11 +12,13 @@ internal static class MadeRecording
 
     /// <summary>Returns the alarms.</summary>
     /// <param name="valuesAt">Gives the row of a time.</param>
+    /// <param name="answerAfter">The days after which each alarm is answered with <c>usual</c>; null for no answers.</param>
     public static async Task<IReadOnlyList<PlayedAlarm>> PlayAsync(
         string[] fields,
         double days,
         TimeSpan step,
-        Func<double, double[]> valuesAt
+        Func<double, double[]> valuesAt,
+        double? answerAfter = null
     )
     {
         var dataset = new TelemetrySettings
@@ -30,10 +32,11 @@ internal static class MadeRecording
         var rows = Enumerable
             .Range(0, (int)(days / step.TotalDays))
             .Select(row => new RecordedRow(s_start + (step * row), 0, valuesAt((step * row).TotalDays)));
-        return await new Replay(new(dataset, monitor, ["a"]), s_start, static _ => { }, static _ => { }).PlayAsync(
-            rows,
-            CancellationToken.None
-        );
+        var replay = new Replay(new(dataset, monitor, ["a"]), s_start, static _ => { }, static _ => { })
+        {
+            Shift = answerAfter is { } after ? new(TimeSpan.FromDays(after), [], new(step, TimeSpan.Zero)) : null,
+        };
+        return await replay.PlayAsync(rows, CancellationToken.None);
     }
 
     /// <summary>When an alarm was published.</summary>

@@ -15,7 +15,7 @@ public enum Trouble
     /// <summary>The fault lasts for days, is accepted, and is repaired.</summary>
     AcceptedLevel,
 
-    /// <summary>The value changes its unit.</summary>
+    /// <summary>The value changes its unit. That is gross, so people answer it after a day.</summary>
     OtherUnit,
 
     /// <summary>The probe is cut for some days.</summary>

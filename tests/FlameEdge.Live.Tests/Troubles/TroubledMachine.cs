@@ -19,6 +19,7 @@ internal sealed class TroubledMachine
     private readonly List<Func<double, double, double>> _changes = [];
     private double _end;
     private double _youngUntil;
+    private double? _answerAfter;
 
     public TroubledMachine(int seed, TimeSpan step, params Trouble[] troubles)
     {
@@ -46,7 +47,7 @@ internal sealed class TroubledMachine
     public (double From, double To) Fault { get; }
 
     public Task<IReadOnlyList<PlayedAlarm>> PlayAsync() =>
-        MadeRecording.PlayAsync(_kind == Kind.Shifts ? ["oil", "load"] : ["oil"], _end, _step, RowAt);
+        MadeRecording.PlayAsync(_kind == Kind.Shifts ? ["oil", "load"] : ["oil"], _end, _step, RowAt, _answerAfter);
 
     public override string ToString() =>
         FormattableString.Invariant($"{_kind}, a row each {_step}, the last fault from day {Fault.From:0.00} to {Fault.To:0.00}");
@@ -78,6 +79,7 @@ internal sealed class TroubledMachine
                 _changes.Insert(0, (day, oil) => day > from ? oil * factor : oil);
                 _end += _random.Uniform(3.2, 6);
                 _youngUntil = from + 9;
+                _answerAfter = 1;
                 break;
             default:
                 var (to, number) = (from + _random.Uniform(1.5, 4), Pick(s_cut));

@@ -2,17 +2,18 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Detecting.Levels;
 
-/// <summary>The usual range of each value as it was when the value was last at its first level. Gross changes are measured from it.</summary>
-/// <remarks>The modes follow a value wherever it goes slowly enough. These ranges do not, so small steps add up.</remarks>
-/// <param name="Homes">The first level of each value; NaN while it has none.</param>
-/// <param name="Lows">The lower end of its lowest mode.</param>
+/// <summary>The usual range of each value over all its modes and the last months. Gross changes are measured from it.</summary>
+/// <remarks>It follows what raises no alarm, such as a season. It does not follow an accepted level, so small steps add up.</remarks>
+/// <param name="Lows">The lower end of each value's lowest mode; NaN while it has none.</param>
 /// <param name="Highs">The upper end of its highest mode.</param>
 /// <param name="Widths">The width of its widest mode.</param>
+/// <param name="Moved">The places of the values that were accepted at another level, and have not come back.</param>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
-internal sealed record HomeRanges(float[] Homes, float[] Lows, float[] Highs, float[] Widths)
+internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, HashSet<int> Moved)
 {
-    // A range counts as at least this part of its value wide.
-    private const double LeastWidth = 0.01;
+    // A width is at least this part of its value, and of the distance between its modes.
+    private const double LeastOfValue = 0.01;
+    private const double LeastOfModes = 0.05;
 
     // An answer about a swing, such as an open door, makes a wide mode. It counts as at most this part of its value wide.
     private const double MostAnsweredWidth = 0.2;
@@ -20,22 +21,31 @@ internal sealed record HomeRanges(float[] Homes, float[] Lows, float[] Highs, fl
     // The width of a mode with fewer than this part of the windows does not count.
     private const double RareMode = 0.1;
 
-    /// <summary>Ranges of values that are not known yet.</summary>
-    public static HomeRanges Unknown(int count) => new HomeRanges([], [], [], []).Pick([.. Enumerable.Repeat(-1, count)]);
+    // A range shrinks by this part with each fit, by half in four months. So the work after a plant's holiday is not gross.
+    private const double Shrinking = 0.002;
+
+    /// <summary>Ranges without values.</summary>
+    public static HomeRanges None => new([], [], [], []);
 
     /// <summary>A copy with the values of these places; -1 is a new value.</summary>
-    public HomeRanges Pick(int[] places) => new(Pick(Homes, places), Pick(Lows, places), Pick(Highs, places), Pick(Widths, places));
+    public HomeRanges Pick(int[] places) =>
+        new(
+            Pick(Lows, places),
+            Pick(Highs, places),
+            Pick(Widths, places),
+            [.. Enumerable.Range(0, places.Length).Where(value => Moved.Contains(places[value]))]
+        );
 
-    /// <summary>Takes the learned modes as the range of each value that is new, or is at its first level in this window.</summary>
+    /// <summary>A copy with so many values, of which the first ones stay.</summary>
+    public HomeRanges With(int kept, int count) => Pick([.. Enumerable.Range(0, count).Select(value => value < kept ? value : -1)]);
+
+    /// <summary>Follows the modes of a fit. A value that has moved must be back in them and in the last window.</summary>
     public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window)
     {
-        var learned = modes.Where(static mode => !mode.IsKept).OrderByDescending(static mode => mode.Windows).ToList();
-        for (var value = 0; value < Homes.Length; value++)
+        var learned = modes.Where(static mode => !mode.IsKept).ToList();
+        for (var value = 0; value < Lows.Length; value++)
         {
-            if (float.IsNaN(Homes[value]) || (value < window.Length && Math.Abs(window[value] - Homes[value]) <= Widths[value]))
-            {
-                Follow(learned, value);
-            }
+            Follow(learned, value, value < window.Length ? window[value] : float.NaN);
         }
     }
 
@@ -61,20 +71,31 @@ internal sealed record HomeRanges(float[] Homes, float[] Lows, float[] Highs, fl
     private static float[] Pick(float[] row, int[] places) =>
         Array.ConvertAll(places, place => place >= 0 && place < row.Length ? row[place] : float.NaN);
 
-    private void Follow(List<OperatingMode> modes, int value)
+    private static float Raised(float known, double now) =>
+        (float)Math.Clamp(known > now ? known - (Shrinking * (known - now)) : now, float.MinValue, float.MaxValue);
+
+    private void Follow(List<OperatingMode> modes, int value, float number)
     {
         var known = modes.FindAll(mode => !float.IsNaN(mode.Lows[value]));
-        if (known is not [var common, ..])
+        if (known.Count == 0)
         {
             return;
         }
 
+        var low = known.Min(mode => mode.Lows[value]);
+        var high = known.Max(mode => mode.Highs[value]);
+        if (Moved.Contains(value) && !(Math.Min(low, number) >= Lows[value] && Math.Max(high, number) <= Highs[value]))
+        {
+            return;
+        }
+
+        Moved.Remove(value);
+        Lows[value] = -Raised(-Lows[value], -low);
+        Highs[value] = Raised(Highs[value], high);
         var fewest = RareMode * known.Sum(static mode => mode.Windows);
         var width = known.Where(mode => mode.Windows >= fewest).Max(mode => (double)mode.Highs[value] - mode.Lows[value]);
-        Homes[value] = float.IsNaN(Homes[value]) ? (common.Lows[value] / 2) + (common.Highs[value] / 2) : Homes[value];
-        Lows[value] = known.Min(mode => mode.Lows[value]);
-        Highs[value] = known.Max(mode => mode.Highs[value]);
-        var least = Math.Max(LeastWidth * Math.Abs(Homes[value]), SensorStep.OfConstant(Lows[value], Highs[value]));
-        Widths[value] = (float)Math.Min(Math.Max(width, least), float.MaxValue);
+        var least = Math.Max(LeastOfValue * Math.Max(Math.Abs(low), Math.Abs(high)), LeastOfModes * ((double)high - low));
+        var step = SensorStep.OfConstant(Lows[value], Highs[value]);
+        Widths[value] = Raised(Widths[value], Math.Max(width, Math.Max(least, step)));
     }
 }

@@ -36,7 +36,7 @@ internal sealed class LevelHold
         _range = range;
         _alarm = new(settings with { Checks = CheckSet.All }, IsChosen ? memory?.Alarm ?? [] : [], now);
         Homes = homes;
-        _values = new (bool, bool, double)[homes.Homes.Length];
+        _values = new (bool, bool, double)[homes.Lows.Length];
         foreach (var gross in (IsChosen ? memory?.Values : null) ?? [])
         {
             if ((uint)gross.Place < _values.Length)
@@ -142,15 +142,21 @@ internal sealed class LevelHold
     /// <summary>An earlier window without its gross values.</summary>
     /// <param name="onlyHeld">True to keep the values that are not held, such as spikes.</param>
     public float[] WithoutGross(float[] window, bool onlyHeld) =>
-        onlyHeld && !Array.Exists(_values, static one => one.IsHeld)
-            ? window
-            : Without(window, value => (!onlyHeld || _values[value].IsHeld) && IsGrossIn(window, value));
+        Without(window, value => (!onlyHeld || _values[value].IsHeld) && IsGrossIn(window, value));
 
     /// <summary>True if a value that the checks see is gross in a third of these windows.</summary>
     public bool IsOftenGross(IReadOnlyList<float[]> windows) =>
         Enumerable
             .Range(0, _values.Length)
-            .Any(value => !(IsHiding && _values[value].IsHeld) && 3 * windows.Count(window => IsGrossIn(window, value)) > windows.Count);
+            .Any(value => !(IsHiding && _values[value].IsHeld) && IsOften(windows, window => IsGrossIn(window, value)));
+
+    /// <summary>Notes the values that an acceptance has moved out of their range.</summary>
+    public void NoteAccepted(IReadOnlyList<float[]> windows) =>
+        Homes.Moved.UnionWith(
+            Enumerable
+                .Range(0, _values.Length)
+                .Where(value => IsOften(windows, window => value < window.Length && Homes.WidthsOutside(value, window[value], []) > 0))
+        );
 
     /// <summary>The hidden value that is furthest from its range, with that range; null for none.</summary>
     public (UsualRange Range, double Widths)? Furthest(float[] window)
@@ -170,7 +176,7 @@ internal sealed class LevelHold
     /// <inheritdoc cref="UsualBehaviour.Change"/>
     public void Change(int kept, int valueCount)
     {
-        Homes = Homes.Pick([.. Enumerable.Range(0, valueCount).Select(value => value < kept ? value : -1)]);
+        Homes = Homes.With(kept, valueCount);
         Array.Resize(ref _values, kept);
         Array.Resize(ref _values, valueCount);
         NoteGross(default);
@@ -188,6 +194,8 @@ internal sealed class LevelHold
         var alarm = _alarm.Save(now);
         return values.Length + alarm.Length == 0 ? null : new(values, alarm, Math.Round(_shownHours, 3));
     }
+
+    private static bool IsOften(IReadOnlyList<float[]> windows, Func<float[], bool> isSo) => 3 * windows.Count(isSo) > windows.Count;
 
     private double WidthsOf(int value, double number) => Homes.WidthsOutside(value, number, _range.Modes);
 

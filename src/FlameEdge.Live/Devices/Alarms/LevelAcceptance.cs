@@ -226,6 +226,7 @@ internal sealed class LevelAcceptance(
         var series = Series ?? new([], cause.Time, utc, 0);
         Last = new(AlarmPeriod.IdOf(cause) ?? string.Empty, series with { To = utc }, usual.Modes);
         Series = null;
+        usual.NoteMoved(reason.Value);
         ask(new(Last.Id, utc, "unusual", 0, terms.AllClasses, [reason]) { Text = text });
         return LiveAlarmEnd.Accepted(text);
     }

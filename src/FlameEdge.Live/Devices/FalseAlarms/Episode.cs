@@ -14,6 +14,10 @@ internal sealed record Episode(DateTimeOffset From, DateTimeOffset To, Excursion
     private const int MaxPeaks = 24;
     private const int TimesAsLong = 3;
 
+    /// <summary>True if it still went on at its answer. Its level has become usual, so the same step again is a new change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLevel { get; init; }
+
     /// <summary>The id by which people take back its answer.</summary>
     [JsonIgnore]
     public string Id => string.Create(CultureInfo.InvariantCulture, $"f{From.ToUnixTimeSeconds()}");
@@ -43,5 +47,5 @@ internal sealed record Episode(DateTimeOffset From, DateTimeOffset To, Excursion
         );
 
     /// <summary>True if one of its peaks covers the excursion.</summary>
-    public bool Covers(Excursion excursion) => Array.Exists(Peaks, peak => peak.Covers(excursion));
+    public bool Covers(Excursion excursion) => Array.Exists(Peaks, peak => peak.Covers(excursion) && (!IsLevel || peak.Reaches(excursion)));
 }

@@ -80,8 +80,17 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
             Remove(known => known.Overlaps(answer) || peaks.Exists(known.Covers));
         }
 
+        var goesOn = _isOpen && (!usual.IsEnding || usual.HasGrossLevel);
         List<Episode> added =
-            answer.IsUsual == true ? [.. meant.Select(one => one.Within(answer)).Where(static one => one.Peaks.Length > 0)] : [];
+        [
+            .. from one in meant
+            let part = one.Within(answer) with
+            {
+                IsLevel = goesOn && one == _recent[^1],
+            }
+            where answer.IsUsual == true && part.Peaks.Length > 0
+            select part,
+        ];
         _answered.RemoveAll(known => added.Exists(one => one.Id == known.Id));
         _answered.AddRange(added);
         Trim(_answered, MaxAnswered);
