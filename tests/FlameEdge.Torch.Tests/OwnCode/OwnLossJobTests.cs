@@ -44,7 +44,7 @@ public sealed class OwnLossJobTests : IDisposable
     {
         var options = Options(static (logits, labels) => OwnLossTests.Focal(logits, labels) + 100);
 
-        using var result = await RunAsync($"{Classes}\nmodel: {model}\ntraining: {{ loss: mine }}\n{more}", options);
+        using var result = await RunAsync($"{Classes}\nmodel: {model}\ntraining: {{ loss: mine, epochs: 3 }}\n{more}", options);
 
         var last = result.Record.Rounds[^1];
         Assert.InRange(result.Accuracy ?? 0, 0.9, 1);
