@@ -55,7 +55,7 @@ public class ReadingInputTests
             ("'load' is \"1,5\"", () => readings.WriteAsync("presses", "a", new { oil = 90, load = "1,5" }, Token)),
             ("'oil' is", () => readings.WriteAsync("presses", "a", new { oil = double.PositiveInfinity }, Token)),
             ("'oil' is", () => readings.WriteAsync("presses", "a", new { oil = DayOfWeek.Monday }, Token)),
-            ("'oil' has no samples, or too many", () => readings.WriteAsync("presses", "a", new { oil = new double[5000] }, Token)),
+            ("'oil' has no samples, or too many", () => readings.WriteAsync("presses", "a", new { oil = new double[65_537] }, Token)),
             ("'load' has 3 samples", () => readings.WriteAsync("presses", "a", new { oil = new int[2], load = new int[3] }, Token)),
             ("too early", () => readings.WriteAsync("presses", "a", new { oil = 90 }, default(DateTimeOffset), Token)),
             ("ahead of this computer's clock", () => readings.WriteAsync("presses", "a", new { oil = 90 }, tomorrow, Token)),
