@@ -135,7 +135,7 @@ public sealed class AnswerTests
         );
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromDays(2), s_minute, ("press-1", () => [1 + (float)(random.NextDouble() * 0.1), 0.1f]));
-        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [2, 0.1f]));
+        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [1.4f, 0.1f]));
         Assert.Contains(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
         if (answer is not null)
@@ -143,7 +143,7 @@ public sealed class AnswerTests
             Assert.Null(played.Monitor.Requests.Answer("press-1", answer));
         }
 
-        await played.PlayAsync(TimeSpan.FromHours(2), s_minute, ("press-1", () => [2, 0.1f]));
+        await played.PlayAsync(TimeSpan.FromHours(2), s_minute, ("press-1", () => [1.4f, 0.1f]));
         Assert.Equal(isAlarm, played.Board.Retained.ContainsKey(("press-1", LiveKind.Alarm)));
     }
 

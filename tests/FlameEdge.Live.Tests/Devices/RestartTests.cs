@@ -156,7 +156,7 @@ public sealed class RestartTests
         var agent = Of(silentAfter: "never", new() { RaiseAfter = "20m", AcceptAfter = "2h" });
         var count = 0;
         await agent.PlayAsync(TimeSpan.FromDays(2), 30 * s_minute, () => agent.Measure(4 + (count++ % 5 * 0.1f)));
-        await agent.PlayAsync(s_minute, s_minute, () => agent.Measure(12));
+        await agent.PlayAsync(s_minute, s_minute, () => agent.Measure(6));
         var begin = agent.Time.Elapsed;
         for (var round = 0; round < 20; round++)
         {
@@ -166,10 +166,7 @@ public sealed class RestartTests
         }
 
         var (at, _, alarm) = Assert.Single(agent.Raised);
-        Assert.Equal(
-            (20 * s_minute, "a: unusual for 20 min: celsius mean is 12, usually 4 to 4.4"),
-            (at - begin, alarm.Text.Split(';')[0])
-        );
+        Assert.Equal((20 * s_minute, "a: unusual for 20 min: celsius mean is 6, usually 4 to 4.4"), (at - begin, alarm.Text.Split(';')[0]));
         Assert.InRange(Assert.Single(agent.Ended).At - begin, 120 * s_minute, 123 * s_minute);
     }
 
