@@ -64,7 +64,9 @@ internal sealed class BehaviourCause(
 
         // The checks may have learned the new level before a person acknowledged the alarm.
         var hasStayed =
-            cause is not null && !mode.IsAway && (usual.HasGrossLevel || (cause.Acknowledged is not null && acceptance.HasStayed(cause)));
+            cause is not null
+            && !mode.IsAway
+            && ((usual.HasGrossLevel && !mode.IsResting) || (cause.Acknowledged is not null && acceptance.HasStayed(cause)));
         if (usual.IsOn || hasStayed)
         {
             _rested = mode.Wake(time.Utc);

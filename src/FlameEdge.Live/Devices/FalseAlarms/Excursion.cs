@@ -29,7 +29,7 @@ internal sealed record Excursion(string Value, int Side, float Size, float Is, D
     public bool Covers(Excursion other) => IsLike(other) && other.Size <= Margin * Size;
 
     /// <summary>True if the other one's value is not much beyond this one's.</summary>
-    public bool Reaches(Excursion other) => Side * ((double)other.Is - Is) <= (Margin - 1) * Size;
+    public bool Reaches(Excursion other) => Side * ((double)other.Is - Is) <= (Margin - 1) * Math.Min(Size, other.Size);
 
     /// <summary>What it covers, such as <c>oil mean up to 12 too high</c>.</summary>
     public string WordsOf(MonitorRules terms) =>
