@@ -36,7 +36,10 @@ public class SummaryRowsTests : TimedFiles
         cells.Insert(place, $"{cells.Sum(static cell => int.Parse(cell, CultureInfo.InvariantCulture))}");
         var path = Write("log.csv", $"a,b\n{string.Concat(cells.Select(static cell => $"7,{cell}\n"))}");
 
-        Assert.Equal(found, CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new()).SumRow);
+        Assert.Equal(
+            found,
+            CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new()).SumRows.SingleOrDefault(-1)
+        );
     }
 
     [Theory]
@@ -59,5 +62,25 @@ public class SummaryRowsTests : TimedFiles
         Assert.Equal(10 + kept, table.Count);
         Assert.Equal(10 + kept, table.CellsOf(Enumerable.Range(0, 20)).Count());
         Assert.Equal(1 - kept, table.Notes.Count(static note => note.Whole.Contains("sums up other rows", StringComparison.Ordinal)));
+    }
+
+    // Each * stands for the rows 1 to 12.
+    [Theory]
+    [InlineData("*|Total,78,156|*|Total,78,156", "12 25")]
+    [InlineData("*|Subtotal,78,156|*|Subtotal,78,156|Total,156,312", "12 25 26")]
+    [InlineData("*|Total,78,156|Average,6.5,13|Max,12,24", "12 13 14")]
+    [InlineData("*|Average,6.5,13", "12")]
+    [InlineData("*|average,5,11|*|total,3,2", "")]
+    [InlineData("*|average,6.5,13|*|average,3,2|*|average,4,9", "")]
+    public void Beside_texts_the_numbers_show_whether_a_word_marks_a_summary(string lines, string found)
+    {
+        var rows = string.Join('|', Enumerable.Range(1, 12).Select(static row => $"{(row % 2 == 0 ? "early" : "late")},{row},{2 * row}"));
+        var path = Write("log.csv", $"shift,a,b|{lines.Replace("*", rows, StringComparison.Ordinal)}|".Replace('|', '\n'));
+
+        var table = CsvTable.Read(DataFolder.Everywhere, path, new([], [], [], FindNumbers: true), new());
+        var reversed = table.Reordered([.. Enumerable.Range(0, table.Count).Reverse()]);
+
+        Assert.Equal(found, string.Join(' ', table.SumRows.Order()));
+        Assert.Equal(table.SumRows.Select(table.LineOf).Order(), reversed.SumRows.Select(reversed.LineOf).Order());
     }
 }

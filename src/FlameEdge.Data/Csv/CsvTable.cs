@@ -39,9 +39,10 @@ internal sealed class CsvTable
     private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
     private readonly bool _keepsSummaries;
+    private readonly List<int> _worded = [];
 
     // Threads may compute this twice, and get the same result.
-    private int _sumRow = int.MinValue;
+    private HashSet<int>? _sumRows;
 
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
     {
@@ -80,6 +81,12 @@ internal sealed class CsvTable
         {
             _lines.Add(table._lines[row]);
         }
+
+        // Only the order of the file shows which rows a worded one sums up.
+        if (table._worded.Count > 0 && table.SumRows.Count > 0)
+        {
+            _sumRows = [.. Enumerable.Range(0, rows.Length).Where(place => table.SumRows.Contains(rows[place]))];
+        }
     }
 
     /// <summary>A number that no other table of this process has.</summary>
@@ -91,7 +98,7 @@ internal sealed class CsvTable
     /// <summary>True if <see cref="Models.Description.DataRules.Former"/> would give the table other names or numbers.</summary>
     public bool DependsOnRules =>
         _hasOtherForms
-        || SumRow >= 0
+        || SumRows.Count > 0
         || _numbers.Values.Any(static column => column.IsYesNo)
         || _texts.Values.Any(static column => column.HasOtherForms);
 
@@ -227,8 +234,8 @@ internal sealed class CsvTable
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
-    /// <inheritdoc cref="SummaryRows.SumRowOf"/>
-    public int SumRow => _sumRow == int.MinValue ? _sumRow = _keepsSummaries ? -1 : SummaryRows.SumRowOf(this) : _sumRow;
+    /// <inheritdoc cref="SummaryRows.SumRowsOf"/>
+    public IReadOnlySet<int> SumRows => _sumRows ??= _keepsSummaries ? [] : SummaryRows.SumRowsOf(this, _worded);
 
     /// <summary>The odd cells that many of these columns have.</summary>
     public SharedCells Shared => field ??= new(this);
@@ -380,6 +387,7 @@ internal sealed class CsvTable
                 RequireRoom(budget, numbers.Sum(static column => column.Values.GrowthBytes));
             }
 
+            NoteWord(records, form);
             _required.Add(records, Count);
             foreach (var column in numbers)
             {
@@ -412,6 +420,14 @@ internal sealed class CsvTable
                 $"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; "
                     + $"{repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped."
             );
+        }
+    }
+
+    private void NoteWord(CsvRecords records, CsvForm form)
+    {
+        if (form.FirstColumn is not null && _worded.Count <= WordedSums.MostRows && SummaryRows.HasWord(records))
+        {
+            _worded.Add(Count);
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed class FailedLabels
         foreach (var label in description is { SkipsFailedReads: true, Window: null } ? description.Measured ?? [] : [])
         {
             var values = table.Numbers(table.NameLike(label.Column)) is { IsNumeric: true } column ? column.Values.ToArray() : [];
-            int[] failed = [.. FailedCells.Among(values).Where(row => row != table.SumRow)];
+            int[] failed = [.. FailedCells.Among(values).Where(row => !table.SumRows.Contains(row))];
             if (failed is [var first, ..])
             {
                 _rows[label.Column] = [.. failed];

@@ -43,7 +43,8 @@ internal static class FileNumbers
                 times?.Twins.ContainsKey(row) == true ? -1
                 : later is null ? row
                 : later[row]; // A repeated row is scored once.
-            values[at] = place < 0 || place == table.SumRow || others.Contains(row) ? double.NaN : failed.ValueOf(name, column, place);
+            values[at] =
+                place < 0 || table.SumRows.Contains(place) || others.Contains(row) ? double.NaN : failed.ValueOf(name, column, place);
             if (last.Length > 0)
             {
                 last[at] = failed.ValueOf(name, column, row);

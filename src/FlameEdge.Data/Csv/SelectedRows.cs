@@ -83,7 +83,7 @@ internal sealed class SelectedRows
     private static int[]? Passing(SourceSpec source, CsvTable table)
     {
         var condition = new RowCondition(source, table);
-        if (condition.HoldsAlways && table.SumRow < 0)
+        if (condition.HoldsAlways && table.SumRows.Count == 0)
         {
             return null;
         }
@@ -91,7 +91,7 @@ internal sealed class SelectedRows
         List<int> rows = [];
         for (var row = 0; row < table.Count; row++)
         {
-            if (row != table.SumRow && condition.Holds(row))
+            if (!table.SumRows.Contains(row) && condition.Holds(row))
             {
                 rows.Add(row);
             }

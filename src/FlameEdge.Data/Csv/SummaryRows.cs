@@ -6,15 +6,17 @@ namespace FlameEdge.Data.Csv;
 /// <summary>Recognises the lines that a spreadsheet adds to its rows, such as <c>Total</c> or <c>Average</c>.</summary>
 internal static class SummaryRows
 {
-    // A short file has its own summary among its first rows.
-    private const int MostLines = 6;
+    /// <summary>The most lines of one summary. A short file has them among its first rows.</summary>
+    public const int MostLines = 6;
 
-    // Fewer values may add up to another one by chance.
-    private const int FewestValues = 10;
+    /// <summary>Fewer values may add up to another one by chance.</summary>
+    public const int FewestValues = 10;
+
+    /// <summary>The share of a sum that rounding may change.</summary>
+    public const double Rounding = 1e-4;
 
     // A sum above its rows, or of values with both signs, must be far larger than each of them.
     private const double SmallShare = 0.1;
-    private const double Rounding = 1e-4;
 
     private static readonly string[] s_sums = ["total", "totals", "grand total", "subtotal", "sum", "summe", "gesamt", "somme", "totale"];
     private static readonly string[] s_others = "average avg mean median min minimum max maximum count mittelwert moyenne promedio".Split(
@@ -39,24 +41,33 @@ internal static class SummaryRows
         return repeats && cells.TrueForAll(static cell => CsvLayout.IsNumber(cell)) ? FirstColumn.Levels : FirstColumn.Values;
     }
 
-    /// <summary>The last or first row if it holds the sum of a column, although no word marks it; otherwise -1.</summary>
-    public static int SumRowOf(CsvTable table) =>
-        new[] { table.Count - 1, 0 }.FirstOrDefault(row => table.NumericColumns.Any(column => IsSum(column.Values, row)), -1);
+    /// <summary>The rows that their numbers show to be summaries. Without a word, only the last or first row can be one.</summary>
+    /// <param name="worded">The ascending rows for which <see cref="HasWord"/> holds.</param>
+    public static HashSet<int> SumRowsOf(CsvTable table, IReadOnlyList<int> worded)
+    {
+        var rows = WordedSums.Of(table, worded);
+        int[] ends = [table.Count - 1, 0];
+        return rows.Count > 0 ? rows : [.. ends.Where(row => table.NumericColumns.Any(column => IsSum(column.Values, row))).Take(1)];
+    }
 
-    /// <summary>A line that reports the row of <see cref="SumRowOf"/>; none if there is no such row.</summary>
+    /// <summary>A line that reports the rows of <see cref="SumRowsOf"/>; none if there is no such row.</summary>
     public static IEnumerable<DataText> NotesOf(CsvTable table)
     {
-        if (table.SumRow >= 0)
+        if (table.SumRows.Count > 0)
         {
-            yield return $"{table.Name:shown}:{table.LineOf(table.SumRow)}: this line sums up other rows, and is not learned or scored.";
+            var line = table.SumRows.Min(table.LineOf);
+            var more = table.SumRows.Count > 1 ? $" Such lines: {table.SumRows.Count}." : string.Empty;
+            yield return $"{table.Name:shown}:{line}: this line sums up other rows, and is not learned or scored.{more}";
         }
     }
+
+    /// <summary>True for a record with such a word in its first cell.</summary>
+    public static bool HasWord(CsvRecords records) => WordOf(records) is not null;
 
     /// <summary>True for a record with such a word in its first cell, and nothing but numbers beside it.</summary>
     public static bool IsOne(CsvRecords records, FirstColumn first)
     {
-        // This runs for every row.
-        if (records.Raw(0) is [] or [>= '0' and <= '9' or '-', ..] || !s_words.TryGetValue(records[0].TrimEnd(':'), out var word))
+        if (WordOf(records) is not { } word)
         {
             return false;
         }
@@ -66,6 +77,12 @@ internal static class SummaryRows
             && Array.TrueForAll(cells, static cell => cell.Length == 0 || CsvLayout.IsNumber(cell))
             && (first == FirstColumn.Values || (s_sums.Contains(word) && (first == FirstColumn.Levels || cells.Contains(string.Empty))));
     }
+
+    // This runs for every row.
+    private static string? WordOf(CsvRecords records) =>
+        records.Raw(0) is not ([] or [>= '0' and <= '9' or '-', ..]) && s_words.TryGetValue(records[0].TrimEnd(':'), out var word)
+            ? word
+            : null;
 
     private static bool IsSum(NumberValues values, int row)
     {
