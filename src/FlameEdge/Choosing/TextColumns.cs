@@ -50,13 +50,13 @@ internal static class TextColumns
         var step = Math.Max(1, table.Count / SampledRows);
         foreach (var (_, cells) in table.CellsOf(Enumerable.Range(0, texts.Count == 0 ? 0 : table.Count / step).Select(row => row * step)))
         {
-            foreach (var (column, values) in texts.Zip(seen).Where(static one => one.Second.Count <= 2 * ColumnValues.MaxCodes))
+            foreach (var (column, values) in texts.Zip(seen).Where(static one => one.Second.Count <= 2 * TextValues.MaxTexts))
             {
                 values.Add(cells[column.Index]);
             }
         }
 
         // Marks of missing values count here too, so the exact limit applies later.
-        return [.. texts.Where((_, at) => seen[at].Count <= 2 * ColumnValues.MaxCodes).Select(static column => column.Name)];
+        return [.. texts.Where((_, at) => seen[at].Count <= 2 * TextValues.MaxTexts).Select(static column => column.Name)];
     }
 }

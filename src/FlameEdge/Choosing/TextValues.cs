@@ -6,8 +6,14 @@ namespace FlameEdge.Choosing;
 /// <summary>Decides whether one column holds categories, and not identifiers, names, times, remarks or the label in other words.</summary>
 internal sealed partial class TextValues(string name)
 {
+    /// <summary>The most texts of a category. Each becomes an input of the model.</summary>
+    public const int MaxTexts = 100;
+
     // With fewer rows for each text, the texts name single things.
     private const int RowsPerText = 5;
+
+    // Among many texts, some fit the label by chance unless each has more rows.
+    private const int RowsPerTextOfMany = 10;
 
     // Longer texts are sentences.
     private const int LongestText = 60;
@@ -27,6 +33,8 @@ internal sealed partial class TextValues(string name)
     private bool NeverReturns =>
         _stretches == Values.Texts.Count && (!_changesInTable || Values.Texts.Count > MaxSortedTexts || AreNumbered);
 
+    private int FewestRows => Values.Texts.Count * (Values.Texts.Count > ColumnValues.MaxCodes ? RowsPerTextOfMany : RowsPerText);
+
     private bool AreNumbered => Values.Texts.All(static text => text.Any(char.IsAsciiDigit));
 
     /// <summary>Adds the column of one table. Returns false if it cannot be a category.</summary>
@@ -44,14 +52,14 @@ internal sealed partial class TextValues(string name)
         var stretches = StretchesOf(texts, table.Count);
         _stretches += stretches;
         _changesInTable |= stretches > 1;
-        return ColumnUse.WhyNot(numbers) is ColumnUse.Text or ColumnUse.Empty && Values.Texts.Count <= ColumnValues.MaxCodes;
+        return ColumnUse.WhyNot(numbers) is ColumnUse.Text or ColumnUse.Empty && Values.Texts.Count <= MaxTexts;
     }
 
     /// <summary>The decision, after all tables.</summary>
     /// <param name="hasClasses">True if the label holds classes. A text that decides the class was written with it.</param>
     public bool IsCategory(bool hasClasses) =>
         Values.Texts.Count > 1
-        && Values.Rows - Values.EmptyRows >= Math.Max(Values.EmptyRows, RowsPerText * Values.Texts.Count)
+        && Values.Rows - Values.EmptyRows >= Math.Max(Values.EmptyRows, FewestRows)
         && Values.Texts.All(static text => text.Length <= LongestText)
         && !_groups.HasMachineName
         && !ColumnValues.IsIdentifierName(name)

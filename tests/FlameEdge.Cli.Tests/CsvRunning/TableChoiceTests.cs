@@ -94,6 +94,24 @@ public sealed class TableChoiceTests : IDisposable
         Assert.Equal(["force", "grade", "sorted"], _files.Features);
     }
 
+    [Theory]
+    [InlineData(40, 400, "force,product")]
+    [InlineData(40, 399, "force")]
+    [InlineData(101, 1200, "force")]
+    public async Task Many_texts_are_a_category_if_each_has_enough_rows(int texts, int rows, string features)
+    {
+        var file = _files.Table(
+            "a.csv",
+            "force,product,wear",
+            row => $"{row % 7}.5,P{row % texts},{(row % 7) + (row % texts % 3)}.5",
+            rows
+        );
+
+        await _files.LearnAsync(file, "--label", "wear");
+
+        Assert.Equal(features.Split(','), _files.Features);
+    }
+
     [Fact]
     public async Task A_text_that_names_its_file_is_no_category()
     {
