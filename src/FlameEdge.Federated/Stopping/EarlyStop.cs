@@ -135,7 +135,8 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
         else if (!_hasReportedClass)
         {
             _hasReportedClass = true;
-            Say($"rounds.earlyStop has no effect while no row of the class '{unseen.Name}' is scored");
+            var keys = Last is null ? "rounds.earlyStop has" : "rounds.earlyStop and rounds.withHeldOut have";
+            Say($"{keys} no effect while no row of the class '{unseen.Name}' is scored");
         }
     }
 
