@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.Stopping;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Modules;
@@ -122,7 +123,8 @@ internal static class RunSnapshot
     public static (int Round, DataDescription? Description) OriginOf(ReadOnlyMemory<byte> content)
     {
         var head = Split(content, "the tool").Head;
-        return (head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint)?.Round ?? 0, DescriptionOf(head));
+        var checkpoint = head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint);
+        return (checkpoint?.Round ?? 0, LastRounds.Mark(DescriptionOf(head), checkpoint?.LastRounds));
     }
 
     /// <summary>The data description and the last score by class; null for what the run lacks. The model is not read.</summary>

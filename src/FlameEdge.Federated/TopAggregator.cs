@@ -595,7 +595,7 @@ internal abstract class TopAggregator : IRole
         var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
         var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_context.Job, _trainer, end))
         {
-            Description = _context.Description,
+            Description = LastRounds.Mark(_context.Description, _stop!.Last),
             Data = _context.Data,
             Doubts = doubts,
             HasDiverged = hasFailed && divergence is not null,

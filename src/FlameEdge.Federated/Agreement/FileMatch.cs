@@ -78,6 +78,7 @@ internal sealed class FileMatch(DescribedFile file, DataDescription present, IRe
         {
             Measured = file.IsPredictor ? Known.Measured : scored.Measured,
             Unlearned = Known.Unlearned,
+            KnowsHeldOut = Known.KnowsHeldOut,
             ClassWeights = Known.Classes.SequenceEqual(scored.Classes, StringComparer.Ordinal) ? Known.ClassWeights : null,
         };
     }

@@ -9,6 +9,10 @@ namespace FlameEdge.Federated.OnlyScoring;
 /// <summary>The lines and doubts of a job that only scores a file.</summary>
 internal static class ScoringWords
 {
+    private const string MayKnowRows =
+        "the model file has also learned from its held-out rows, so this score is too good if its run had the same files: "
+        + "score it on other files";
+
     /// <summary>Names each input and output. A user's file has no names for them, so only the user can check the order.</summary>
     public static IEnumerable<string> Meaning(DataDescription? description)
     {
@@ -28,6 +32,11 @@ internal static class ScoringWords
     public static IReadOnlyList<string> Doubts(RoleContext context, RoundResult round)
     {
         var doubts = ModelDoubts.Of(context, round);
+        if (context is { Description.KnowsHeldOut: true, Job.Evaluation: null })
+        {
+            doubts = [MayKnowRows, .. doubts];
+        }
+
         var missing = round.Verdicts.Where(static one => one.Verdict != Verdict.Counted).Select(static one => one.Worker).ToList();
         return missing.Count == 0 ? doubts : [$"the score lacks the rows of {ShortList.Of(missing, most: 3)}", .. doubts];
     }

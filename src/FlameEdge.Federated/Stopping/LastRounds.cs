@@ -1,3 +1,4 @@
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Stopping;
@@ -15,6 +16,10 @@ internal sealed record LastRounds(int? First = null, int? Last = null)
 
     /// <summary>The number of last rounds that a job asks for.</summary>
     public static int CountOf(RoundSpec rounds) => Math.Min(rounds.WithHeldOut, rounds.Count / RoundsPerLast);
+
+    /// <summary>The description for the files of a run's model. It tells whether such rounds have begun.</summary>
+    public static DataDescription? Mark(DataDescription? description, LastRounds? rounds) =>
+        description is not null && rounds?.First is not null ? description with { KnowsHeldOut = true } : description;
 
     /// <summary>Why a job cannot have such rounds; null if it can.</summary>
     public static string? Obstacle(JobSpec job) =>

@@ -63,6 +63,30 @@ public sealed class WithHeldOutTests : IDisposable
         Assert.All(result.Rounds, static round => Assert.Equal(2 * Learned, round.Samples));
     }
 
+    [Theory]
+    [InlineData("predictor.onnx", 50)]
+    [InlineData("model.onnx", 50)]
+    [InlineData("predictor.onnx", 0)]
+    public async Task Scoring_a_file_that_knows_its_held_out_rows_raises_a_doubt(string file, int rounds)
+    {
+        await RunAsync(rounds == 0 ? ["--set", "rounds.withHeldOut=0"] : []);
+        File.Copy(Path.Combine(_files.Out, file), _files[file]);
+
+        var scored = await RunAsync("--model", _files[file], "--set", "rounds.count=0");
+
+        Assert.Equal(rounds > 0, (scored.Doubts ?? []).Any(static doubt => doubt.Contains("score is too good", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_class_without_scored_rows_is_reported_for_both_keys()
+    {
+        var file = _files.Table("a.csv", "heat,state", static row => $"{row % 2 * 40}.{row},{(row < 3 ? "leak" : $"s{row % 2}")}", Rows);
+
+        var run = await Outcome.OfAsync("run", file, "--label", "state", "--out", _files.Out, "--simulate");
+
+        Assert.Contains("earlyStop and rounds.withHeldOut have no effect while no row", run.Output + run.Error, StringComparison.Ordinal);
+    }
+
     private static (double?, int?, string) Scores(JobResult result) =>
         (result.Rounds[^1].Loss, result.Rounds[^1].BestRound, string.Join(' ', result.Rounds[^1].Sites!.Values.Select(site => site.Loss)));
 

@@ -153,6 +153,11 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool KeepsScale { get; init; }
 
+    /// <summary>True if the model has also learned from the rows that its run held out.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool KnowsHeldOut { get; init; }
+
     /// <summary>What the run has chosen because of its model file, one line each; null for nothing. It is not stored.</summary>
     internal IReadOnlyList<string>? Choices { get; init; }
 
@@ -250,6 +255,7 @@ public sealed record DataDescription
             Doubts = other.Doubts,
             Unlearned = other.Unlearned,
             Removed = other.Removed,
+            KnowsHeldOut = other.KnowsHeldOut,
             Rules = other.Rules,
             SkipsFailedReads = other.SkipsFailedReads,
             HasFailedReads = HasFailedReads || other.HasFailedReads,

@@ -37,6 +37,7 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 
             var snapshot = await ReadAsync(order.Checkpoint);
             made = made with { Score = await Task.Run(() => ScoreOf(snapshot), cancellationToken) };
+            made = made with { KnowsHeldOut = RunSnapshot.OriginOf(snapshot).Description is { KnowsHeldOut: true } };
             var file = await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken);
             return made with { Predictor = await blobs.PutAsync(new(file), cancellationToken), Bytes = file.Length };
         }
@@ -86,4 +87,7 @@ internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? 
 {
     /// <summary>What it has not learned of the classes of <see cref="ModelOrder.Earlier"/>; null if they were not compared.</summary>
     public LostClasses? Lost { get; init; }
+
+    /// <inheritdoc cref="Models.Description.DataDescription.KnowsHeldOut"/>
+    public bool KnowsHeldOut { get; init; }
 }

@@ -90,7 +90,10 @@ internal static class VersionChanges
         version.IsMade = !made.IsPutOff;
         version.IsPutOff = made.IsPutOff;
         version.Predictor = made.Predictor;
-        version.Score = made.Score ?? version.Score;
+
+        // The gateways may have scored the file on rows that it has learned.
+        var firstScore = isGiven && made.KnowsHeldOut ? same?.Score : null;
+        version.Score = firstScore ?? made.Score ?? version.Score;
         version.Bytes = made.Bytes;
         result.HasGrown = true;
         Check(record, result, version, made.Lost);
