@@ -58,12 +58,7 @@ internal sealed record UsualMemory
         {
             Modes = [.. Modes.Select(mode => mode with { Lows = Pick(mode.Lows), Highs = Pick(mode.Highs), Steps = null })],
             Homes = Homes?.Pick(places),
-            Hold = Hold is null
-                ? null
-                : Hold with
-                {
-                    Values = [.. Hold.Values.Select(one => one with { Place = Array.IndexOf(places, one.Place) })],
-                },
+            Hold = Hold?.Pick(places),
         };
 
         float[] Pick(float[] row) => Array.ConvertAll(places, place => place >= 0 && place < row.Length ? row[place] : float.NaN);

@@ -77,6 +77,9 @@ internal sealed class UsualWatch
     /// <summary>True if the checks have found something else since the hold began.</summary>
     public bool IsBesideHold => _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
 
+    /// <summary>True if a value is held, also while it is not gross.</summary>
+    public bool HasHeldValue => _hold.Held.Any();
+
     /// <inheritdoc cref="LevelHold.IsGross"/>
     public bool HasGrossLevel => _isJudged && _hold.IsGross;
 
@@ -312,7 +315,7 @@ internal sealed class UsualWatch
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
     {
         // The history lacks the work of a machine that is gross in each shift. Its modes must not forget that.
-        if (!_hold.Held.Any())
+        if (!HasHeldValue)
         {
             _usual.Learn([.. rows.Select(ForFit)], age);
             FollowHomes(_window);
@@ -332,7 +335,6 @@ internal sealed class UsualWatch
         // An answer to a further fault is not about the held change.
         var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
         windows = [.. windows.Select(_judged.Narrow).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
-
         _hold.NoteAccepted(windows);
 
         // Windows that are already usual need no new mode.
@@ -353,7 +355,7 @@ internal sealed class UsualWatch
 
         if (!keepsGross)
         {
-            Release();
+            Release(windows, answer.To - answer.From);
         }
 
         if (isPresent)
@@ -462,10 +464,10 @@ internal sealed class UsualWatch
         }
     }
 
-    private void Release()
+    private void Release(IReadOnlyList<float[]> answered, TimeSpan length)
     {
         int[] held = [.. _hold.Held];
-        _hold.Review(_window);
+        _hold.Answer(answered, length, _window);
         if (held.Except(_hold.Held).Select(place => Names[place]).ToList() is [_, ..] released)
         {
             _detector.Levels?.Forget(released);

@@ -37,7 +37,7 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
         {
             WatchedSeconds = learned.WatchedSeconds,
             Silence = learned.Silence,
-            Usual = learned.Usual is { } usual ? usual with { Held = null } : null,
+            Usual = learned.Usual is { } usual ? usual with { Held = null, Hold = usual.Hold?.WithoutAlarm() } : null,
             Checks = learned.Checks,
             Unusual = new() { StepSeconds = learned.Unusual?.StepSeconds ?? 0 },
             FitSeconds = learned.FitSeconds,

@@ -128,6 +128,38 @@ public sealed class GrossChangeTests
     }
 
     [Theory]
+    [InlineData(0.1, 2, 10)]
+    [InlineData(0.1, 30, 13)]
+    [InlineData(0.5, 2, 10)]
+    [InlineData(0.5, 30, 10)]
+    public async Task The_answer_to_a_defrost_does_not_make_a_thaw_usual(double answerAfter, double pause, double thawed)
+    {
+        await PlayAsync(10, Cold);
+        await PlayAsync(0.05, 10);
+        var answer = $$"""{"class":"usual","id":"{{_agent.Alarm("a")?.Id}}"}""";
+        await PlayAsync(answerAfter, static days => days < 0.3 ? 10 : Cold);
+        Assert.Null(_agent.Monitor.Requests.Answer("a", answer));
+        await PlayAsync(pause, days => answerAfter + days < 0.3 ? 10 : Cold);
+        await _agent.RestartAsync();
+        await PlayAsync(0.3, 10);
+        Assert.Empty(_agent.Kinds());
+
+        await PlayAsync(1, Cold);
+        await PlayAsync(10, thawed);
+        Assert.EndsWith(CauseText.Waiting, _agent.Alarm("a")?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_season_after_an_accepted_set_point_is_not_gross()
+    {
+        await PlayAsync(10, Cold);
+        await PlayAsync(150, static days => Cold + 1.5 + (0.04 * days));
+
+        Assert.NotEmpty(_agent.Ended);
+        Assert.All(_agent.Raised, static raised => Assert.DoesNotContain("too large", raised.Alarm.Text, StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(null)]
     [InlineData("usual")]
     public async Task A_fault_of_another_value_reaches_the_webhook_during_a_hold_and_its_end_leaves_the_hold(string? answer)

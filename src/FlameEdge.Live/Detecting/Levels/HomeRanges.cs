@@ -7,9 +7,10 @@ namespace FlameEdge.Live.Detecting.Levels;
 /// <param name="Lows">The lower end of each value's lowest mode; NaN while it has none.</param>
 /// <param name="Highs">The upper end of its highest mode.</param>
 /// <param name="Widths">The width of its widest mode.</param>
+/// <param name="Middles">The middle of its modes at the last fit.</param>
 /// <param name="Moved">The places of the values that were accepted at another level, and have not come back.</param>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
-internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, HashSet<int> Moved)
+internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, float[] Middles, HashSet<int> Moved)
 {
     // A width is at least this part of its value, and of the distance between its modes.
     private const double LeastOfValue = 0.01;
@@ -24,8 +25,12 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, H
     // A range shrinks by this part with each fit, by half in four months. So the work after a plant's holiday is not gross.
     private const double Shrinking = 0.002;
 
+    // The range of a value that has moved follows by at most this many widths with each fit, half a width in a week.
+    // That is enough for a season, and leaves out the steps.
+    private const double MostFollowed = 0.024;
+
     /// <summary>Ranges without values.</summary>
-    public static HomeRanges None => new([], [], [], []);
+    public static HomeRanges None => new([], [], [], [], []);
 
     /// <summary>A copy with the values of these places; -1 is a new value.</summary>
     public HomeRanges Pick(int[] places) =>
@@ -33,13 +38,14 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, H
             Pick(Lows, places),
             Pick(Highs, places),
             Pick(Widths, places),
+            Pick(Middles, places),
             [.. Enumerable.Range(0, places.Length).Where(value => Moved.Contains(places[value]))]
         );
 
     /// <summary>A copy with so many values, of which the first ones stay.</summary>
     public HomeRanges With(int kept, int count) => Pick([.. Enumerable.Range(0, count).Select(value => value < kept ? value : -1)]);
 
-    /// <summary>Follows the modes of a fit. A value that has moved must be back in them and in the last window.</summary>
+    /// <summary>Follows the modes of a fit. A value that has moved is followed slowly, until it is back.</summary>
     public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window)
     {
         var learned = modes.Where(static mode => !mode.IsKept).ToList();
@@ -84,8 +90,17 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, H
 
         var low = known.Min(mode => mode.Lows[value]);
         var high = known.Max(mode => mode.Highs[value]);
-        if (Moved.Contains(value) && !(Math.Min(low, number) >= Lows[value] && Math.Max(high, number) <= Highs[value]))
+        var shift = ((low / 2) + (high / 2)) - Middles[value];
+        Middles[value] = (low / 2) + (high / 2);
+        if (
+            Moved.Contains(value)
+            && !float.IsNaN(shift)
+            && !(Math.Min(low, number) >= Lows[value] && Math.Max(high, number) <= Highs[value])
+        )
         {
+            shift = (float)Math.Clamp(shift, -MostFollowed * Widths[value], MostFollowed * Widths[value]);
+            Lows[value] += shift;
+            Highs[value] += shift;
             return;
         }
 

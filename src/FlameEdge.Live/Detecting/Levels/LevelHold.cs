@@ -1,3 +1,5 @@
+using static FlameEdge.Live.Detecting.Levels.GrossValue;
+
 namespace FlameEdge.Live.Detecting.Levels;
 
 /// <summary>Keeps the alarm for a gross change on, and hides its value from the checks, so that they do not learn it. Not thread-safe.</summary>
@@ -7,22 +9,10 @@ internal sealed class LevelHold
     /// <summary>The name of the hold in an alarm's reasons.</summary>
     public const string Name = "level";
 
-    // A value is gross from this many widths outside its range, until it is within the second number. A held alarm waits for the third.
-    private const double GrossWidths = 5;
-    private const double StillGrossWidths = 4;
-    private const double BackWidths = 2.5;
-
-    // A value is held after this many gross hours. The other hours count against it at a fifth, so one shift a day adds up.
-    private const double HoldHours = 12;
-    private const double Forgetting = 0.2;
-
-    // So a held value is let go at the latest when the history has lost its gross windows.
-    private const double MostHours = 36;
-
     private readonly DetectorSettings _settings;
     private readonly UsualBehaviour _range;
     private readonly CheckAlarms _alarm;
-    private (bool IsGross, bool IsHeld, double Hours)[] _values;
+    private GrossValue[] _values;
     private bool _isShown;
     private double _shownHours;
     private double _hoursSinceGross = double.PositiveInfinity;
@@ -36,15 +26,7 @@ internal sealed class LevelHold
         _range = range;
         _alarm = new(settings with { Checks = CheckSet.All }, IsChosen ? memory?.Alarm ?? [] : [], now);
         Homes = homes;
-        _values = new (bool, bool, double)[homes.Lows.Length];
-        foreach (var gross in (IsChosen ? memory?.Values : null) ?? [])
-        {
-            if ((uint)gross.Place < _values.Length)
-            {
-                _values[gross.Place] = (gross.IsGross, gross.IsHeld, gross.Hours);
-            }
-        }
-
+        _values = [.. homes.Lows.Select((_, place) => (IsChosen ? memory?.Values.GetValueOrDefault(place) : null) ?? default)];
         _shownHours = memory?.ShownHours ?? 0;
         NoteGross(default);
     }
@@ -77,18 +59,15 @@ internal sealed class LevelHold
         var hours = passed / _settings.Hour;
         for (var value = 0; IsChosen && value < Math.Min(window.Length, _values.Length); value++)
         {
-            ref var one = ref _values[value];
-            if (WidthsOf(value, window[value]) is not double.NaN and var widths)
+            if (Homes.WidthsOutside(value, window[value], []) is not double.NaN and var fromHome)
             {
-                one.IsGross =
-                    widths
-                    > (
-                        !one.IsGross ? GrossWidths
-                        : one.IsHeld && Alarm.IsOn ? BackWidths
-                        : StillGrossWidths
-                    );
-                one.Hours = Math.Clamp(one.Hours + (one.IsGross ? hours : -Forgetting * hours), 0, MostHours);
-                one.IsHeld = one.Hours >= HoldHours || (one.IsHeld && one.Hours > 0);
+                var one = _values[value].After(fromHome, Homes.WidthsOutside(value, window[value], _range.Modes), hours, Alarm.IsOn);
+                _values[value] = one;
+                if (one is { AwayHours: > 0, AllowedHours: not null })
+                {
+                    // The modes learn this stay, because it raises no alarm.
+                    Homes.Moved.Add(value);
+                }
             }
         }
 
@@ -120,12 +99,27 @@ internal sealed class LevelHold
         }
     }
 
-    /// <summary>Lets go of the values that an answer has made usual in this window.</summary>
-    public void Review(ReadOnlySpan<float> window)
+    /// <summary>Lets go of the values that an answer has made usual. Call it after the modes have learned the answer.</summary>
+    /// <param name="answered">The windows of the answer.</param>
+    /// <param name="length">The length of its period.</param>
+    /// <param name="window">The last window.</param>
+    public void Answer(IReadOnlyList<float[]> answered, TimeSpan length, float[] window)
     {
-        for (var value = 0; value < Math.Min(window.Length, _values.Length); value++)
+        for (var value = 0; value < _values.Length; value++)
         {
-            _values[value] = _values[value].IsGross && WidthsOf(value, window[value]) <= GrossWidths ? default : _values[value];
+            ref var one = ref _values[value];
+            if (answered.Any(shown => value < shown.Length && Homes.WidthsOutside(value, shown[value], []) > GrossWidths))
+            {
+                var isThisStay = one.AwayHours > 0 && value < window.Length && !IsFarFromAnswers(value, window[value]);
+                one = isThisStay
+                    ? new()
+                    {
+                        AwayHours = one.AwayHours,
+                        AllowedHours = one.AllowedHours,
+                        IsAnswered = true,
+                    }
+                    : one.Allowing(length / _settings.Hour);
+            }
         }
 
         _hoursSinceGross = double.PositiveInfinity;
@@ -182,22 +176,20 @@ internal sealed class LevelHold
         NoteGross(default);
     }
 
-    /// <summary>The state to store for a restart; null if no value has been gross.</summary>
+    /// <summary>The state to store for a restart; null if there is none.</summary>
     public HoldMemory? Save(TimeSpan now)
     {
-        GrossValue[] values =
-        [
-            .. _values
-                .Select(static (one, place) => new GrossValue(place, one.IsGross, one.IsHeld, Math.Round(one.Hours, 3)))
-                .Where(static one => one.IsGross || one.Hours > 0),
-        ];
+        var values = _values.Index().Where(static one => one.Item != default).ToDictionary();
         var alarm = _alarm.Save(now);
-        return values.Length + alarm.Length == 0 ? null : new(values, alarm, Math.Round(_shownHours, 3));
+        return values.Count + alarm.Length == 0 ? null : new(values, alarm, Math.Round(_shownHours, 3));
     }
 
     private static bool IsOften(IReadOnlyList<float[]> windows, Func<float[], bool> isSo) => 3 * windows.Count(isSo) > windows.Count;
 
-    private double WidthsOf(int value, double number) => Homes.WidthsOutside(value, number, _range.Modes);
+    private double WidthsOf(int value, double number) =>
+        Homes.WidthsOutside(value, number, _values[value].HasOverstayed() ? [] : _range.Modes);
+
+    private bool IsFarFromAnswers(int value, float number) => Homes.WidthsOutside(value, number, _range.Modes) > GrossWidths;
 
     private bool IsGrossIn(float[] window, int value) => IsChosen && value < window.Length && WidthsOf(value, window[value]) > GrossWidths;
 

@@ -24,6 +24,7 @@ internal sealed class BehaviourCause(
     private readonly HashSet<(string?, string)> _named = [];
     private string? _hinted;
     private TimeSpan? _rested;
+    private bool _wasCovered;
 
     // A check that goes on in another mode has found something there.
     private bool _hasBegunAway;
@@ -44,6 +45,7 @@ internal sealed class BehaviourCause(
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
     {
         _rested = null;
+        _wasCovered = falseAlarms.Cover is not null;
         falseAlarms.Look(cause is not null, time.Utc);
         if (falseAlarms.Cover is not null)
         {
@@ -99,7 +101,7 @@ internal sealed class BehaviourCause(
             : WithHint(cause, time);
         if (cause is null || _rested is not null)
         {
-            acceptance.Begin(next, time);
+            acceptance.Begin(next, time, wasCovered: _wasCovered);
         }
 
         return WithNotice(next);
@@ -155,7 +157,8 @@ internal sealed class BehaviourCause(
     private LiveAlarm WithNotice(LiveAlarm cause)
     {
         var text = cause.TextOf(shown.Text);
-        return text.Notice == acceptance.Notice ? cause : cause.With(shown.Text, text with { Notice = acceptance.Notice });
+        var notice = acceptance.NoticeOf(mode.IsAway);
+        return text.Notice == notice ? cause : cause.With(shown.Text, text with { Notice = notice });
     }
 
     // True if a held level or a drift is all that is left, and the alarm does not name it first yet.

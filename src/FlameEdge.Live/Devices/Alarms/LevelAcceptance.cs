@@ -40,16 +40,18 @@ internal sealed class LevelAcceptance(
     /// <remarks>During a hold, that applies only to the other values.</remarks>
     public bool IsPossible => IsUnanswered && usual is { IsDrifting: false, IsStuck: false } && (usual.IsHolding || !usual.HadGrossLevel);
 
+    private bool IsUnanswered => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred();
+
     /// <summary>The words that say what becomes of the alarm without an answer; empty if time changes nothing anyway.</summary>
-    public string Notice =>
-        IsUnanswered && usual.HadGrossLevel ? CauseText.Waiting
+    /// <param name="isAway">True while the machine is in another mode than at the alarm's beginning.</param>
+    public string NoticeOf(bool isAway) =>
+        IsUnanswered && (usual.HadGrossLevel || (isAway && usual.HasHeldValue)) ? CauseText.Waiting
         : IsPossible ? _notice
         : string.Empty;
 
-    private bool IsUnanswered => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred();
-
     /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
-    public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false)
+    /// <param name="wasCovered">True if a false alarm has covered its beginning. Nobody could answer in that time.</param>
+    public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false, bool wasCovered = false)
     {
         string[] values = [.. cause.Because.Select(static reason => reason.Value)];
         var lasted = usual.Lasted(time.Seen);
@@ -63,7 +65,7 @@ internal sealed class LevelAcceptance(
             goesOn = false;
         }
 
-        Series = goesOn ? Series : new(values, time.Utc - lasted - usual.Step, time.Utc, lasted.TotalSeconds, isFault);
+        Series = goesOn ? Series : new(values, time.Utc - lasted - usual.Step, time.Utc, wasCovered ? 0 : lasted.TotalSeconds, isFault);
         if (Series is { IsFault: true })
         {
             usual.Confirm();
