@@ -24,6 +24,7 @@ internal static class TopicsPage
         ["extremes"] = "With `hourly`: for each row, the lowest and the highest of each value.",
         ["shown"] = "`[field, name, unit]` of each field that has a shown name or a unit.",
         ["states"] = "What the device showed, the oldest first: [objects](#history-states). Only messages after those with rows have them.",
+        ["falseAlarms"] = "The false alarms that the device remembers: [objects](#history-false-alarms). They follow the labels.",
         ["labels"] = "The newest 100 times that people have given a class: [objects](#history-labels). They follow the states.",
         ["classes"] = "Classes that an answer can name. Only the last message has them.",
     };

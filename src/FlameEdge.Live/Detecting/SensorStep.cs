@@ -40,8 +40,16 @@ internal static class SensorStep
     }
 
     /// <summary>The step of a value that has hardly left one round number, such as 1 for 0 or 0.5 for 20.5; 0 for other ranges.</summary>
-    public static double OfConstant(double low, double high) =>
-        Array.Find(s_steps, step => high - low <= ConstantPart * step && AreMultiples([(float)((low + high) / 2)], step));
+    /// <remarks>The means of such a value's windows have a narrow range that ends at that number.</remarks>
+    public static double OfConstant(double low, double high)
+    {
+        return Array.Find(s_steps, step =>
+            (high - low <= ConstantPart * step || step <= LargestPart * Math.Abs(low))
+            && (IsRound(low, step) || IsRound(high, step) || IsRound((low + high) / 2, step))
+        );
+
+        bool IsRound(double number, double step) => Math.Abs(Math.IEEERemainder(number, step)) <= Tolerance * Math.Min(high - low, step);
+    }
 
     /// <summary>Lowers a score to 1, the end of its range, if the value is at most one step beyond that end.</summary>
     /// <param name="half">Half the width of the range.</param>

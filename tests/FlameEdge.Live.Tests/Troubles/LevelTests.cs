@@ -104,6 +104,14 @@ public sealed class LevelTests
     }
 
     [Fact]
+    public async Task A_tripled_value_in_a_tiny_unit_is_gross()
+    {
+        var alarms = await PlayAsync(14, static day => day > 9 ? 0.0006 : 0.0002);
+
+        Assert.True(alarms is [{ IsOpen: true }], alarms.Lines());
+    }
+
+    [Fact]
     public async Task Work_after_three_weeks_of_holiday_is_not_gross()
     {
         var alarms = await PlayAsync(56, static day => day is < 14 or > 35 && day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? 60 : 3);

@@ -29,6 +29,9 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
     // That is enough for a season, and leaves out the steps.
     private const double MostFollowed = 0.024;
 
+    // A range of up to this many widths has only one level.
+    private const double WidthsOfOneLevel = 3;
+
     /// <summary>Ranges without values.</summary>
     public static HomeRanges None => new([], [], [], [], []);
 
@@ -80,6 +83,11 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
     private static float Raised(float known, double now) =>
         (float)Math.Clamp(known > now ? known - (Shrinking * (known - now)) : now, float.MinValue, float.MaxValue);
 
+    // A machine with several levels is at one of them each night, so there the modes must be back too.
+    private bool IsBack(int value, float low, float high, float number) =>
+        Math.Abs((2.0 * number) - Lows[value] - Highs[value]) <= Math.Max((double)Highs[value] - Lows[value], Widths[value])
+        && (Highs[value] - Lows[value] <= WidthsOfOneLevel * Widths[value] || (low >= Lows[value] && high <= Highs[value]));
+
     private void Follow(List<OperatingMode> modes, int value, float number)
     {
         var known = modes.FindAll(mode => !float.IsNaN(mode.Lows[value]));
@@ -92,13 +100,15 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
         var high = known.Max(mode => mode.Highs[value]);
         var shift = ((low / 2) + (high / 2)) - Middles[value];
         Middles[value] = (low / 2) + (high / 2);
-        if (
-            Moved.Contains(value)
-            && !float.IsNaN(shift)
-            && !(Math.Min(low, number) >= Lows[value] && Math.Max(high, number) <= Highs[value])
-        )
+
+        // The modes have a gross level only after an answer, which may have been about a brief stay.
+        var hasGross = Math.Max(WidthsOutside(value, low, []), WidthsOutside(value, high, [])) > GrossValue.GrossWidths;
+        if (!float.IsNaN(shift) && (hasGross || (Moved.Contains(value) && !IsBack(value, low, high, number))))
         {
-            shift = (float)Math.Clamp(shift, -MostFollowed * Widths[value], MostFollowed * Widths[value]);
+            var most = MostFollowed * Widths[value];
+            shift = (float)(
+                Middles[value] > (Lows[value] / 2) + (Highs[value] / 2) ? Math.Clamp(shift, 0, most) : Math.Clamp(shift, -most, 0)
+            );
             Lows[value] += shift;
             Highs[value] += shift;
             return;
