@@ -460,7 +460,7 @@ internal sealed class UsualWatch
     {
         if (_usual.Days.IsSettled)
         {
-            _hold.Homes.Follow(_usual.Modes.ToArray(), window);
+            _hold.Follow(window);
         }
     }
 

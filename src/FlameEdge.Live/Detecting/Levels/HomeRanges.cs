@@ -49,12 +49,13 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
     public HomeRanges With(int kept, int count) => Pick([.. Enumerable.Range(0, count).Select(value => value < kept ? value : -1)]);
 
     /// <summary>Follows the modes of a fit. A value that has moved is followed slowly, until it is back.</summary>
-    public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window)
+    /// <param name="isAnswered">True for a value of which people have called a gross level usual.</param>
+    public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window, Func<int, bool> isAnswered)
     {
         var learned = modes.Where(static mode => !mode.IsKept).ToList();
         for (var value = 0; value < Lows.Length; value++)
         {
-            Follow(learned, value, value < window.Length ? window[value] : float.NaN);
+            Follow(learned, value, value < window.Length ? window[value] : float.NaN, isAnswered(value));
         }
     }
 
@@ -88,7 +89,7 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
         Math.Abs((2.0 * number) - Lows[value] - Highs[value]) <= Math.Max((double)Highs[value] - Lows[value], Widths[value])
         && (Highs[value] - Lows[value] <= WidthsOfOneLevel * Widths[value] || (low >= Lows[value] && high <= Highs[value]));
 
-    private void Follow(List<OperatingMode> modes, int value, float number)
+    private void Follow(List<OperatingMode> modes, int value, float number, bool isAnswered)
     {
         var known = modes.FindAll(mode => !float.IsNaN(mode.Lows[value]));
         if (known.Count == 0)
@@ -101,8 +102,8 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
         var shift = ((low / 2) + (high / 2)) - Middles[value];
         Middles[value] = (low / 2) + (high / 2);
 
-        // The modes have a gross level only after an answer, which may have been about a brief stay.
-        var hasGross = Math.Max(WidthsOutside(value, low, []), WidthsOutside(value, high, [])) > GrossValue.GrossWidths;
+        // The modes learn an answered gross level, although the answer may have been about a brief stay.
+        var hasGross = isAnswered && Math.Max(WidthsOutside(value, low, []), WidthsOutside(value, high, [])) > GrossValue.GrossWidths;
         if (!float.IsNaN(shift) && (hasGross || (Moved.Contains(value) && !IsBack(value, low, high, number))))
         {
             var most = MostFollowed * Widths[value];

@@ -144,6 +144,10 @@ internal sealed class LevelHold
             .Range(0, _values.Length)
             .Any(value => !(IsHiding && _values[value].IsHeld) && IsOften(windows, window => IsGrossIn(window, value)));
 
+    /// <summary>Lets the ranges follow the modes of a fit.</summary>
+    public void Follow(ReadOnlySpan<float> window) =>
+        Homes.Follow(_range.Modes.ToArray(), window, value => _values[value] is { IsAnswered: true } or { AllowedHours: not null });
+
     /// <summary>Notes the values that an acceptance has moved out of their range.</summary>
     public void NoteAccepted(IReadOnlyList<float[]> windows) =>
         Homes.Moved.UnionWith(
