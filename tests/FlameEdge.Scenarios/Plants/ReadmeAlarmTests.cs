@@ -13,7 +13,7 @@ public sealed class ReadmeAlarmTests
     [Fact]
     public async Task The_river_probes_give_its_faults_and_false_alarms()
     {
-        var rows = await MeasureAsync("probes");
+        var rows = await MeasureAsync("detector-brief", "probes");
 
         var rule = rows.Single(static row => row["detector"] == "z-score");
         var claim = string.Create(
@@ -26,9 +26,21 @@ public sealed class ReadmeAlarmTests
     }
 
     [Fact]
+    public async Task The_river_probes_give_its_figures_with_answers()
+    {
+        var row = (await MeasureAsync("detector-answers", "probes"))[0];
+
+        var claim =
+            $"find {row["answered: found"]} in place of {row["found"]}, "
+            + $"with {row["answered: false alarms"]} false alarms in place of {row["false alarms"]}. "
+            + $"These are on for {row["answered: sound time in alarm"]} of the time";
+        Assert.Contains(claim, _readme, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_servers_give_its_faults_and_time_in_alarm()
     {
-        var rows = await MeasureAsync("asd", "smd");
+        var rows = await MeasureAsync("detector-brief", "asd", "smd");
 
         var found = string.Join(" faults in one set, and ", rows.Select(static row => $"{row["found"]} of {row["faults"]}"));
         var percent = Math.Round(rows.Max(static row => Number(row["sound time in alarm"])));
@@ -38,11 +50,11 @@ public sealed class ReadmeAlarmTests
     private static double Number(string cell) => double.Parse(cell.TrimEnd('%'), CultureInfo.InvariantCulture);
 
     // The rows of the first table, by the heads of their columns.
-    private static async Task<List<Dictionary<string, string>>> MeasureAsync(params string[] sets)
+    private static async Task<List<Dictionary<string, string>>> MeasureAsync(string measurement, params string[] sets)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var program = BuiltProgram.Of("tests/FlameEdge.Benchmarks", "FlameEdge.Benchmarks.dll");
-        await using var run = RunningProgram.Start(program, ["detector-brief", SharedData.Path("data"), .. sets]);
+        await using var run = RunningProgram.Start(program, [measurement, SharedData.Path("data"), .. sets]);
         var (code, output, error) = await run.EndAsync(TestContext.Current.CancellationToken);
         Assert.True(code == 0, error);
 
