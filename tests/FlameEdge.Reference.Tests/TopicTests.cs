@@ -51,7 +51,7 @@ public class TopicTests
             .Where(attribute => attribute.AttributeType == typeof(JsonSerializableAttribute))
             .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!) // Each names a type.
             .Where(type => CoreAssemblies.Load().Contains(type.Assembly) && type != typeof(LiveEarlierState))
-            .Where(type => type != typeof(LiveLabel) && type != typeof(LiveFalseAlarm)); // They are parts of a history, which the page describes by itself.
+            .Where(type => type != typeof(LiveLabel) && type != typeof(LiveFalseAlarm)); // They are parts of a history.
 
         Assert.Empty(
             messages.Except(TopicList.All.SelectMany(entry => entry.Payloads).SelectMany(payload => JsonPage.TypesIn(payload.Type)))

@@ -43,7 +43,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>The job that earlier releases made from the same command line.</summary>
     public MadeJob? Former { get; init; }
 
-    /// <summary>The job that also learns from its held-out rows. A run that began with it resumes with it, also with other rounds.</summary>
+    /// <summary>The job that also learns from its held-out rows. A run that began so resumes so, also with other rounds.</summary>
     public MadeJob? WithHeldOut { get; set; }
 
     /// <summary>Makes the job of releases that ignored the description in the model file; null if it has none.</summary>

@@ -148,7 +148,7 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     }
 
     /// <summary>Begins the rounds that are due, and returns the values that they start from; null for the newest ones.</summary>
-    /// <remarks>It follows from the newest checkpoint alone, so a run that is killed before the next one begins them in the same way.</remarks>
+    /// <remarks>It follows from the newest checkpoint alone, so a run that is killed begins them in the same way again.</remarks>
     public async Task<ParameterSet?> BeginLastRoundsAsync(CancellationToken cancellationToken)
     {
         Last = new(rounds.Count + 1, rounds.Count + LastRounds.CountOf(context.Job.Rounds));

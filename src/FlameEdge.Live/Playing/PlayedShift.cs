@@ -5,7 +5,7 @@ using FlameEdge.Live.Running;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>The people of a replay. They answer <c>usual</c> to each alarm that began outside the known faults, and are never wrong.</summary>
+/// <summary>Answers <c>usual</c> to each alarm of a replay that began outside the known faults. It is never wrong.</summary>
 /// <param name="after">The time from an alarm's beginning to its answer.</param>
 /// <param name="faults">The known faults of all devices.</param>
 /// <param name="rules">Says how long an alarm after a fault is not false.</param>

@@ -191,9 +191,9 @@ public sealed class GrossChangeTests
     {
         var start = _agent.Time.Elapsed;
         return _agent.PlayAsync(days * Day, 30 * Minute, () =>
-            _agent.Say(
-                $"'temp':{level((_agent.Time.Elapsed - start).TotalDays) + _random.Uniform(-0.4f, 0.4f)},'power':{_power + _random.Uniform(-5, 5)}"
-            )
-        );
+        {
+            var temp = level((_agent.Time.Elapsed - start).TotalDays) + _random.Uniform(-0.4f, 0.4f);
+            _agent.Say($"'temp':{temp},'power':{_power + _random.Uniform(-5, 5)}");
+        });
     }
 }

@@ -108,7 +108,8 @@ public sealed class BurstPartTests
                         "xyz".Select(static (name, axis) => $"'{name}':{{'from':'$','samples':'int16','axes':3,'axis':{axis}}}")
                     );
                     var intake = Raw(
-                        $"'filter':'s/+/+/+','fields':['x','y','z'],'decode':{{{decode}}},'burst':{{'idLevel':2,'partLevel':3,'countsDown':true}}"
+                        $"'filter':'s/+/+/+','fields':['x','y','z'],'decode':{{{decode}}},"
+                            + "'burst':{'idLevel':2,'partLevel':3,'countsDown':true}"
                     );
                     var chunks = MemoryMarshal.AsBytes(numbers.AsSpan()).ToArray().Chunk(size).ToList();
 
@@ -201,7 +202,8 @@ public sealed class BurstPartTests
             .. cuts.Zip(cuts.Skip(1))
                 .Select(
                     (cut, at) =>
-                        $"{{'b':{burst},'n':{first + at},'of':{cuts.Length - 1},'x':[{string.Join(',', SamplesOf(burst).Take(cut.First..cut.Second))}]}}"
+                        $"{{'b':{burst},'n':{first + at},'of':{cuts.Length - 1},"
+                        + $"'x':[{string.Join(',', SamplesOf(burst).Take(cut.First..cut.Second))}]}}"
                 ),
         ];
 

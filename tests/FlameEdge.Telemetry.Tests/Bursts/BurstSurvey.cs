@@ -8,7 +8,7 @@ using FlameEdge.Tests.Telemetry.Readings;
 
 namespace FlameEdge.Tests.Telemetry.Bursts;
 
-/// <summary>A search on the test's own seconds, whose messages can be played to the datasets that it proposes. JSON has single quotes.</summary>
+/// <summary>A search on the test's own seconds, which can replay its messages to the proposed datasets. JSON has single quotes.</summary>
 internal sealed class BurstSurvey
 {
     public const long Start = 1_772_409_600_000;

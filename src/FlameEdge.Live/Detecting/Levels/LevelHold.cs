@@ -2,8 +2,8 @@ using static FlameEdge.Live.Detecting.Levels.GrossValue;
 
 namespace FlameEdge.Live.Detecting.Levels;
 
-/// <summary>Keeps the alarm for a gross change on, and hides its value from the checks, so that they do not learn it. Not thread-safe.</summary>
-/// <remarks>The checks go on with the other values. Times are those of <c>raiseAfter</c>.</remarks>
+/// <summary>Keeps the alarm for a gross change on, and hides its value from the checks, so that they do not learn it.</summary>
+/// <remarks>The checks go on with the other values. Times are those of <c>raiseAfter</c>. Not thread-safe.</remarks>
 internal sealed class LevelHold
 {
     /// <summary>The name of the hold in an alarm's reasons.</summary>

@@ -35,5 +35,6 @@ internal sealed record Excursion(string Value, int Side, float Size, float Is, D
     public string WordsOf(MonitorRules terms) =>
         Side == 0
             ? $"{terms.ShownName(Value)} stuck"
-            : $"{terms.ShownName(Value)} up to {terms.Captions.WithUnit(NumberWords.Of(Margin * Size, 2), Value)} too {(Side > 0 ? "high" : "low")}";
+            : $"{terms.ShownName(Value)} up to {terms.Captions.WithUnit(NumberWords.Of(Margin * Size, 2), Value)} "
+                + $"too {(Side > 0 ? "high" : "low")}";
 }
