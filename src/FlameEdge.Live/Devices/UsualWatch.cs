@@ -200,7 +200,7 @@ internal sealed class UsualWatch
         _hasNews = true;
         _isJudged = true;
         _restoredOfLimit = null;
-        _isResting = facts.HasFlag(WindowFacts.Resting);
+        _isResting = (facts & WindowFacts.Resting) != WindowFacts.None;
         _hold.Take(features, _pace.Step);
         _detector.Take(_hold.Hide(features), peers, age, utc, _isConfirmed ? facts | WindowFacts.KnownFault : facts);
         _sound =
