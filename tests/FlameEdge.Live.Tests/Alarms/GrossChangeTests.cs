@@ -37,8 +37,7 @@ public sealed class GrossChangeTests
         Assert.Equal(accept != "never", _agent.Alarm("a")?.Text.EndsWith(CauseText.Waiting, StringComparison.Ordinal));
 
         await PlayAsync(thawing > 7 ? 3 : 0.5, Cold);
-        Assert.Equal(accept == "never" ? _agent.Kinds() : [], _agent.Kinds());
-        Assert.DoesNotContain("waits for", _agent.Shown("a")?.Text, StringComparison.Ordinal);
+        Assert.Empty(_agent.Kinds());
     }
 
     [Fact]

@@ -83,12 +83,33 @@ public sealed class FalseAlarmTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task States_limits_and_other_devices_are_not_covered()
+    public async Task States_and_limits_are_not_covered()
     {
         await PlayAsync(1, oil: 2.8);
         await _agent.SayAsync($"'trip':1");
         Assert.Equal(["state"], _agent.Kinds());
-        Assert.Empty(_agent.Monitor.Overview.FalseAlarmsOf("b", _agent.Time.GetUtcNow()));
+
+        Assert.Null(_agent.Monitor.Requests.Command("a", "limit oil above 52"));
+        await PlayAsync(0.5, oil: 2.8);
+        Assert.Equal(["state", "limit"], _agent.Kinds());
+        Assert.NotNull(Cover);
+    }
+
+    [Fact]
+    public async Task Another_device_is_not_covered()
+    {
+        await PlayBothAsync(8 * Day, oil: 0);
+        await PlayBothAsync(Hour, oil: 2.8);
+
+        Assert.Empty(_agent.Kinds("a"));
+        Assert.Equal(["unusual"], _agent.Kinds("b"));
+
+        Task PlayBothAsync(TimeSpan length, double oil) => _agent.PlayAsync(length, 30 * Minute, () =>
+            {
+                FormattableString members = $"'oil':{50 + oil + _random.Uniform(-0.3f, 0.3f)},'power':{300 + _random.Uniform(-5, 5)}";
+                _agent.Say(members, "a");
+                _agent.Say(members, "b");
+            });
     }
 
     [Theory]

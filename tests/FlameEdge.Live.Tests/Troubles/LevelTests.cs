@@ -91,7 +91,7 @@ public sealed class LevelTests
     }
 
     [Fact]
-    public async Task Small_rises_in_the_shifts_add_up_and_the_repair_is_no_alarm()
+    public async Task Small_rises_in_the_shifts_add_up_and_their_alarm_ends_after_the_repair()
     {
         var alarms = await PlayAsync(77, static day =>
             day % 7 < 5 && day % 1 is > 0.3 and < 0.7 ? 60 + (day is > 14 and < 63 ? 8 * Math.Floor((day - 7) / 7) : 0) : 3
