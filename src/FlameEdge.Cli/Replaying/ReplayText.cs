@@ -42,7 +42,7 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         {
             output.WriteLine(
                 $"{Counted(answers, "false alarm")} got the answer 'usual' after {TimeWords.Of(after)}, "
-                    + $"which has prevented {Counted(outcome.Covered.Count, "further alarm")}. "
+                    + $"which has prevented or delayed {Counted(outcome.Covered.Count, "further alarm")}. "
                     + "These answers are never wrong; people's can be."
             );
         }

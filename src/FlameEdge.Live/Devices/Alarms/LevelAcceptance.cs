@@ -50,7 +50,7 @@ internal sealed class LevelAcceptance(
         : string.Empty;
 
     /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
-    /// <param name="wasCovered">True if a false alarm has covered its beginning. Nobody could answer in that time.</param>
+    /// <param name="wasCovered">True if the alarm was suppressed at first. That time does not count for <c>acceptAfter</c>.</param>
     public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false, bool wasCovered = false)
     {
         string[] values = [.. cause.Because.Select(static reason => reason.Value)];
