@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.CExport;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Topology;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -17,7 +18,7 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
     /// </summary>
     public const int LongestFile = 8 << 20;
 
-    /// <summary>Pauses, resumes, stops or deletes a job, or rolls it back to its previous model.</summary>
+    /// <summary>Pauses, resumes, stops or deletes a job, or withdraws versions of it.</summary>
     public async Task ControlAsync(HttpContext context)
     {
         if (await PageRequests.ReadAsync(context, JobJson.Default.JobRequest) is not { } request)
@@ -25,13 +26,17 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             return;
         }
 
-        if (request.Name is not { Length: > 0 } name || CommandOf(request.Command) is not { } command)
-        {
-            await PageRequests.RefuseAsync(context);
-            return;
-        }
-
-        await DoAsync(context, token => client.ControlAsync(name, command, token));
+        await (
+            request switch
+            {
+                { Command: "withdraw", Versions: [_, ..] versions } when versions.All(version => IsVersionOf(request.Name, version)) =>
+                    DoAsync(context, token => WithdrawAsync(versions, token)),
+                { Name: { Length: > 0 } name } when CommandOf(request.Command) is { } command => DoAsync(context, token =>
+                    client.ControlAsync(name, command, token)
+                ),
+                _ => PageRequests.RefuseAsync(context),
+            }
+        );
     }
 
     /// <summary>Submits a job file.</summary>
@@ -85,6 +90,14 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             await context.Response.Body.WriteAsync(model, context.RequestAborted);
         });
 
+    private async Task WithdrawAsync(IEnumerable<string> versions, CancellationToken cancellationToken)
+    {
+        foreach (var version in versions)
+        {
+            await client.WithdrawVersionAsync(version, cancellationToken);
+        }
+    }
+
     private Task StartAsync(HttpContext context, Func<CancellationToken, Task<JobStatus>> submit) => DoAsync(context, async token =>
         {
             var status = await submit(token);
@@ -104,6 +117,9 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             }
         });
 
+    private static bool IsVersionOf(string? job, string? version) =>
+        version is not null && LearnedModelName.Read(version) is { Version: not null } name && name.Job == job;
+
     private static JobCommand? CommandOf(string? word) =>
         word switch
         {
@@ -111,7 +127,6 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             "resume" => JobCommand.Resume,
             "stop" => JobCommand.Stop,
             "delete" => JobCommand.Delete,
-            "previousModel" => JobCommand.PreviousModel,
             _ => null,
         };
 }

@@ -41,17 +41,74 @@ public class JobsTests(Chromium chromium)
         await PostAsync(controller, Job("mine", JobPhase.Running));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
 
-        await tab.PressAsync("Delete");
+        await tab.UntilAsync("document.querySelector('#job-view .commands button') !== null");
+        await tab.Page.FocusAsync("#job-view .commands button:last-child");
+        await tab.Page.Keyboard.PressAsync("Enter");
         await tab.UntilAsync("document.activeElement.textContent === 'No, leave it'");
         await tab.Page.Keyboard.PressAsync("Escape");
-        await tab.UntilAsync("document.activeElement.dataset.command === 'delete'");
+        await tab.UntilAsync("!document.querySelector('dialog') && document.activeElement.textContent.startsWith('Delete')");
 
         var asked = AnswerAsync(controller, Job("mine", JobPhase.Running), "it belongs to another operator");
         await tab.PressAsync("Delete");
-        await tab.PressAsync("Yes, delete it");
 
-        Assert.Equal("deleted", await asked);
+        Assert.Equal("Delete the job mine?", await tab.ConfirmAsync());
+        Assert.Equal("deleted", (await asked).State);
         await tab.UntilAsync("document.querySelector('.commands .report').textContent.includes('it belongs to another operator')");
+    }
+
+    [Fact]
+    public async Task Taking_back_asks_first_and_names_its_version_and_a_double_click_answers_nothing()
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        var job = Job("mine", JobPhase.Completed) with
+        {
+            VersionCount = 3,
+            Versions =
+            [
+                new() { Name = "mine@cccccccc", State = VersionState.Withdrawn },
+                new() { Name = "mine@bbbbbbbb", State = VersionState.Current },
+                new() { Name = "mine@aaaaaaaa", State = VersionState.Accepted },
+            ],
+        };
+        await PostAsync(controller, job);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
+        var asked = AnswerAsync(controller, job, refusal: null);
+
+        await tab.PressAsync("Take back the model");
+        await tab.UntilAsync("document.querySelector('dialog[open]') !== null");
+        const string Yes = "document.querySelector('dialog .sure')";
+        await tab.ReadAsync("performance.now = () => 1e12"); // Only the number of the click can protect from here on.
+        var isOpen = await tab.ReadAsync($"({Yes}.dispatchEvent(new MouseEvent('click', {{ detail: 2 }})), {Yes}.closest('dialog').open)");
+
+        Assert.Equal("true", isOpen);
+        Assert.Equal("Take back mine@bbbbbbbb?", await tab.ConfirmAsync());
+        Assert.Equal(("withdrawn", "bbbbbbbb"), ((await asked).State, (await asked).Version));
+        await tab.UntilTextAsync("#job-view .commands .report", "The controller has accepted it: take back the model.");
+    }
+
+    [Fact]
+    public async Task A_job_offers_the_commands_that_its_controller_accepts()
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
+        (JobPhase, string)[] cases =
+        [
+            (JobPhase.Running, "Pause,Stop,Delete"),
+            (JobPhase.Failed, "Resume,Stop,Delete"),
+            (JobPhase.Refused, "Stop,Delete"),
+            (JobPhase.Paused, "Resume,Stop,Delete"),
+            (JobPhase.Unknown, "Delete"),
+        ];
+
+        foreach (var (phase, offered) in cases)
+        {
+            await PostAsync(controller, Job("mine", phase));
+            await tab.UntilAsync(
+                $"[...document.querySelectorAll('#job-view .commands strong')].map(one => one.textContent).join() === '{offered}'"
+            );
+        }
     }
 
     [Theory]
@@ -125,15 +182,15 @@ public class JobsTests(Chromium chromium)
             Token
         );
 
-    // Refuses the first request of an operator, and returns what it wanted.
-    private static async Task<string> AnswerAsync(MqttSession controller, JobStatus job, string refusal)
+    // Answers the first request of an operator, and returns what it wanted.
+    private static async Task<DesiredJob> AnswerAsync(MqttSession controller, JobStatus job, string? refusal)
     {
         await foreach (var notice in controller.Bulletin.WatchAsync(BulletinTopic.AnyOfJob(new(job.Job), BulletinKind.Desired), Token))
         {
             if (FleetJson.Read(notice.Json.Span, FleetJson.Default.DesiredJob) is { Request: { } request, State: not "read" } wish)
             {
                 await PostAsync(controller, job with { Request = request, Refusal = refusal });
-                return wish.State;
+                return wish;
             }
         }
 

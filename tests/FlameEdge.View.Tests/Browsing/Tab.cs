@@ -80,6 +80,17 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
             return !(await TextAsync("body")).Contains("The buttons have just moved", StringComparison.Ordinal);
         });
 
+    /// <summary>Waits for the page's question, and answers it with yes. Returns its title.</summary>
+    public async Task<string> ConfirmAsync()
+    {
+        await UntilAsync("document.querySelector('dialog[open]') !== null");
+        var title = await TextAsync("dialog h2");
+
+        // The question ignores presses just after it has appeared.
+        await UntilAsync("(document.querySelector('dialog .sure')?.click(), document.querySelector('dialog') === null)");
+        return title;
+    }
+
     public async ValueTask DisposeAsync()
     {
         await window.CloseAsync();

@@ -1,10 +1,36 @@
 import { element, write } from "./dom.js";
+import { askAbout } from "./question.js";
 import { isSameClass } from "./words.js";
 
 // Presses are ignored for this long after buttons have moved, because the person aimed at another button.
 const settleTime = 400;
 
-/** Buttons that send one request at a time, and a status line that reports the result. */
+/** The way back of an action that needs none, such as a note or a download. */
+export const harmless = "It changes nothing that you must take back.";
+
+// True while the second half of a double click is handled, also by a form that it submits.
+let isSecondClick = false;
+addEventListener("click", event => {
+  isSecondClick = event.detail > 1;
+  setTimeout(() => isSecondClick = false);
+}, { capture: true });
+
+/**
+ * What a button does. It is declared before the press, so that `send` names the target that the person has seen.
+ * @typedef Action
+ * @property label The button's words.
+ * @property [effect] One sentence below them, and in the question.
+ * @property target What it acts on, such as "the job wear". The question is "`verb` `target`?".
+ * @property [verb] Replaces the label in the question.
+ * @property [reach] A sentence that names what it changes beyond what the card shows. With one, it asks first.
+ * @property [wayBack] A sentence on how to undo it, or `harmless`. Without one, it asks first.
+ * @property [problem] What is wrong with the input. With one, nothing is sent.
+ * @property send Sends the request. Returns an error text or null.
+ * @property [done] A text, or a function that returns one. It is reported on success.
+ * @property [awaits] The `{ kind, text }` of a command or answer that an agent confirms or refuses later: see `confirm`.
+ */
+
+/** The guard of all buttons: it sends one request at a time, asks first where needed, and reports the receiver's answer. */
 export class Actions {
   #isSending = false;
   #moved = -settleTime;
@@ -50,39 +76,35 @@ export class Actions {
     this.tell(isClass ? `Kept: ${number} of ${kept.class}${before}.` : `Kept: ${number} as ${kept.class}.`, false);
   }
 
-  /** A button that sends the answer `text`. The line reports `done` until the agent confirms or refuses it. */
-  answer(label, effect, text, send, done) {
-    return this.button(label, effect, send, done, { kind: "answer", text });
-  }
-
-  /** Creates a button. `send` returns an error text or null. On success, `done` (a text or a function) is reported. */
-  button(label, effect, send, done, request = null) {
-    const button = element("button", { type: "button" }, element("strong", {}, label), effect === null ? null : element("span", {}, effect));
-    button.addEventListener("click", () => this.press(send, done, request));
+  /** Creates the button of an action. */
+  button(action) {
+    const { label, effect } = action;
+    const button = element("button", { type: "button" }, element("strong", {}, label), effect ? element("span", {}, effect) : null);
+    button.addEventListener("click", () => this.press(action));
     return button;
   }
 
-  /** Sends a button's request. Returns true if it was sent. */
-  async press(send, done, request) {
-    if (this.#isSending) {
+  /** Carries out an action. Returns true if it was sent. */
+  async press(action) {
+    if (this.#isSending || isSecondClick) {
       return false;
     }
 
-    if (performance.now() - this.#moved < settleTime) {
-      this.tell("The buttons have just moved. Look again, then press.", true);
+    const problem = hasSettled(this.#moved) ? action.problem : "The buttons have just moved. Look again, then press.";
+    if (problem) {
+      this.tell(problem, true);
       return false;
     }
 
-    this.#isSending = true;
-    this.tell("Sending…", false);
-    const before = JSON.stringify(this.#kept);
-    const refused = this.#refusal?.id;
-    const problem = await send();
-    this.#isSending = false;
-    this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
-    this.#awaited = request === null || problem !== null ? null : { ...request, before, refused };
-    this.confirm(this.#kept, this.#refusal);
-    return problem === null;
+    if (action.reach || !action.wayBack) {
+      const asked = performance.now();
+      this.tell("", false);
+      if (!await askAbout(action, () => !isSecondClick && hasSettled(asked))) {
+        return false;
+      }
+    }
+
+    return this.#send(action);
   }
 
   /** Shows a text in the status line. */
@@ -91,4 +113,19 @@ export class Actions {
     this.report.classList.toggle("problem", isProblem);
     write(this.report, text);
   }
+
+  async #send({ send, done = "", awaits }) {
+    this.#isSending = true;
+    this.tell("Sending…", false);
+    const before = JSON.stringify(this.#kept);
+    const refused = this.#refusal?.id;
+    const problem = await send();
+    this.#isSending = false;
+    this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
+    this.#awaited = awaits && problem === null ? { ...awaits, before, refused } : null;
+    this.confirm(this.#kept, this.#refusal);
+    return problem === null;
+  }
 }
+
+const hasSettled = moved => performance.now() - moved >= settleTime;

@@ -14,8 +14,8 @@ export const command = (id, text) => send("api/command", { id, command: text });
 /** Reads from the server. Returns its `answer` or a `problem` text. Both are null if `signal` aborts the request. */
 export const ask = (path, signal) => request(path, { signal: AbortSignal.any([signal, AbortSignal.timeout(longestWait)]) }, signal, reply => reply.json());
 
-/** Gives a command about a job to its controller. Returns an error text, or null on success. */
-export const controlJob = (name, text) => send("api/job/control", { name, command: text });
+/** Gives a command about a job to its controller; "withdraw" needs `versions`. Returns an error text, or null on success. */
+export const controlJob = (name, text, versions) => send("api/job/control", { name, command: text, versions });
 
 /** Submits a job file. Returns the job's name as `answer.name`, or a `problem` text. */
 export const submitJob = (file, text) => post("api/job/submit", { file, text }, reply => reply.json());

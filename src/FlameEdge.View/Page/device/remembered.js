@@ -1,4 +1,4 @@
-import { Actions } from "../base/actions.js";
+import { Actions, harmless } from "../base/actions.js";
 import { element } from "../base/dom.js";
 import { command } from "../base/requests.js";
 import { table } from "../base/table.js";
@@ -34,6 +34,7 @@ export class Remembered {
 
   #buttonOf({ id }) {
     const text = `unlearn ${id}`;
-    return this.#actions.button("Take back", null, () => command(this.device().id, text), `Sent: ${text}.`);
+    const send = () => command(this.device().id, text);
+    return this.#actions.button({ label: "Take back", wayBack: harmless, send, done: `Sent: ${text}.` });
   }
 }

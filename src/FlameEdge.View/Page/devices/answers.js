@@ -77,7 +77,7 @@ export class Answers {
   }
 
   #button(text, label, effect, add) {
-    const button = this.actions.answer(label, effect, text, () => this.#send(text, add), () => this.done(text));
+    const button = this.actions.button({ label, effect, ...this.#actionOf(text, add) });
     button.dataset.answer = text;
     return button;
   }
@@ -89,9 +89,14 @@ export class Answers {
     } else if (meant !== undefined && name !== this.#doubted) {
       this.#doubted = name;
       this.actions.tell(`Did you mean ${meant}? Then press that. Press Add again to keep ${name}.`, true);
-    } else if (await this.actions.press(() => this.#send(name, true), () => this.done(name), { kind: "answer", text: name })) {
+    } else if (await this.actions.press(this.#actionOf(name, true))) {
       this.#field.value = "";
     }
+  }
+
+  #actionOf(text, add) {
+    const wayBack = "Undo the last answer takes it back.";
+    return { wayBack, send: () => this.#send(text, add), done: () => this.done(text), awaits: { kind: "answer", text } };
   }
 
   #send(text, add) {

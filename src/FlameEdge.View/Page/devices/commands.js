@@ -1,3 +1,4 @@
+import { harmless } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
 import { element, randomId, write } from "../base/dom.js";
 import { command } from "../base/requests.js";
@@ -120,7 +121,7 @@ export class Commands {
 
   #send(text, words = text) {
     const done = `Sent: ${words}. The row changes when the agent has done it.`;
-    return this.actions.press(() => command(this.#row.id, text), done, { kind: "command", text });
+    return this.actions.press({ wayBack: harmless, send: () => command(this.#row.id, text), done, awaits: { kind: "command", text } });
   }
 
   #button(label, effect, press) {

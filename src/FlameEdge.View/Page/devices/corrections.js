@@ -1,3 +1,4 @@
+import { harmless } from "../base/actions.js";
 import { element, randomId } from "../base/dom.js";
 import { command } from "../base/requests.js";
 import { alike } from "./spelling.js";
@@ -60,7 +61,8 @@ export class Corrections {
   }
 
   async #send(text, done) {
-    if (await this.actions.press(() => command(this.#row.id, text), done, { kind: "command", text })) {
+    const send = () => command(this.#row.id, text);
+    if (await this.actions.press({ wayBack: harmless, send, done, awaits: { kind: "command", text } })) {
       this.#warned = "";
     }
   }

@@ -1,3 +1,4 @@
+import { harmless } from "../base/actions.js";
 import { element } from "../base/dom.js";
 import { command } from "../base/requests.js";
 
@@ -14,7 +15,8 @@ export function captionForm(devices, field, actions) {
     ...inputs, element("button", { type: "submit", "aria-label": `Set the name and the unit of ${field}` }, "Set"));
   form.addEventListener("submit", event => {
     event.preventDefault();
-    actions.press(() => send(devices(), field, inputs, known), `Sent: the name and the unit of ${field}.`, null);
+    const done = `Sent: the name and the unit of ${field}.`;
+    actions.press({ wayBack: harmless, send: () => send(devices(), field, inputs, known), done });
   });
   return form;
 }

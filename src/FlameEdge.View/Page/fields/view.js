@@ -1,4 +1,4 @@
-import { Actions } from "../base/actions.js";
+import { Actions, harmless } from "../base/actions.js";
 import { element } from "../base/dom.js";
 import { fields } from "../base/requests.js";
 import { captionForm } from "./caption.js";
@@ -62,7 +62,8 @@ export class FieldsView {
     const isOut = why !== null;
     const label = isOut ? "Add" : "Leave out";
     const send = () => this.#send({ dataset, field: name, isWatched: isOut });
-    const button = this.#actions.button(label, null, send, `${dataset}: ${name} is ${isOut ? "watched" : "left out"}.`);
+    const done = `${dataset}: ${name} is ${isOut ? "watched" : "left out"}.`;
+    const button = this.#actions.button({ label, wayBack: harmless, send, done });
     button.setAttribute("aria-label", `${label} ${name}`);
     this.#buttons.set(`${dataset}/${name}`, button);
     return element("li", { class: isOut ? "field out" : "field" },

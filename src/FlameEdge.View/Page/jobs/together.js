@@ -1,9 +1,10 @@
-import { linkTo } from "../base/address.js";
+import { Actions } from "../base/actions.js";
 import { element, write } from "../base/dom.js";
 import { learnTogether } from "../base/requests.js";
 import { Stream } from "../base/stream.js";
 import { count } from "../base/words.js";
 import { goesOn } from "./states.js";
+import { showJob } from "./submission.js";
 
 const mostDatasets = 20;
 
@@ -14,14 +15,14 @@ export class Together {
   #stream = null;
   #offers = new Map();
   #list = element("ul", {});
-  #report = element("p", { class: "report", role: "status" });
+  #actions = new Actions();
 
   /** @param devices Returns all devices. */
   constructor(devices) {
     this.#devices = devices;
     this.element = element("section", { class: "together", "aria-label": "Datasets without a job", hidden: "" },
       element("p", {}, "Machines that learn together recognise the faults that people have labelled at any of them."),
-      this.#list, this.#report);
+      this.#list, this.#actions.report);
   }
 
   /** Begins to follow the jobs. */
@@ -49,6 +50,10 @@ export class Together {
     const open = this.#jobs === null ? [] : this.#datasets().slice(0, mostDatasets);
     const key = JSON.stringify(open);
     if (this.#list.dataset.key !== key) {
+      if (this.#offers.size > 0) {
+        this.#actions.move();
+      }
+
       this.#list.dataset.key = key;
       this.#offers = new Map(open.map(([name]) => [name, this.#offers.get(name) ?? this.#offer(name)]));
       open.forEach(([name, gateways]) => this.#offers.get(name).show(gateways));
@@ -70,8 +75,9 @@ export class Together {
   #offer(name) {
     const where = element("span", {});
     const shared = element("input", { type: "checkbox" });
-    const button = element("button", { type: "button", "aria-label": `Learn together: ${name}` }, element("strong", {}, "Learn together"));
-    button.addEventListener("click", () => this.#learn(name, shared.checked, button));
+    const send = async () => showJob(await learnTogether(name, shared.checked));
+    const button = this.#actions.button({ label: "Learn together", target: name, wayBack: "Stop ends the job.", send });
+    button.setAttribute("aria-label", `Learn together: ${name}`);
     return {
       element: element("li", { class: "buttons" },
         element("p", {}, element("strong", {}, name), " ", where), element("label", {}, shared, " One shared model"), button),
@@ -79,21 +85,5 @@ export class Together {
         write(where, gateways === 1 ? "on one gateway" : `on ${count(gateways)} gateways`);
       },
     };
-  }
-
-  async #learn(name, isShared, button) {
-    button.disabled = true;
-    this.#tell(`Starting the job ${name}…`, false);
-    const { answer, problem } = await learnTogether(name, isShared);
-    button.disabled = false;
-    this.#tell(problem ?? "", problem !== null);
-    if (problem === null) {
-      location.hash = linkTo({ job: answer.name });
-    }
-  }
-
-  #tell(text, isProblem) {
-    this.#report.classList.toggle("problem", isProblem);
-    write(this.#report, text);
   }
 }

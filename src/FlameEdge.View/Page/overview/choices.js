@@ -1,3 +1,4 @@
+import { harmless } from "../base/actions.js";
 import { element, write } from "../base/dom.js";
 import { answer, command } from "../base/requests.js";
 import { Answers, canBeAnswered } from "../devices/answers.js";
@@ -82,12 +83,13 @@ export class Choices {
   }
 
   #send(text, words = text) {
-    return this.actions.press(() => command(this.#row.id, text), `Sent: ${words}.`, { kind: "command", text });
+    const send = () => command(this.#row.id, text);
+    return this.actions.press({ wayBack: harmless, send, done: `Sent: ${words}.`, awaits: { kind: "command", text } });
   }
 
   #dismiss() {
     const send = () => answer(this.#row.id, "usual", { alarm: this.#row.alarm });
-    return this.actions.press(send, "Sent: this is usual.", { kind: "answer", text: "usual" });
+    return this.actions.press({ wayBack: harmless, send, done: "Sent: this is usual.", awaits: { kind: "answer", text: "usual" } });
   }
 
   async #name(text, more) {
