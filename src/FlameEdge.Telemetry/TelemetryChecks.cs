@@ -29,6 +29,7 @@ internal static class TelemetryChecks
             .Concat(MediaChecks.Of(settings))
             .Concat(DecodingKeys.Checks(settings))
             .Concat(BurstKeys.Checks(settings))
+            .Concat(OperatingFields.Checks(settings))
             .Concat(ReportKeys.Checks(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {

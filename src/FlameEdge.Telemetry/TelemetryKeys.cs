@@ -71,6 +71,7 @@ internal static class TelemetryKeys
             Lags = fields.Given("lags")?.Texts("""["15m", "1h"]""", static lag => TimeOf(lag)) ?? [],
             Hold = TimeOf(fields.Value("hold")),
             Counters = fields.Given("counters")?.Texts("""["energy"]""") ?? [],
+            OperatingPoint = fields.Value(OperatingFields.Key)?.Texts("""["rpm", "load"]"""),
             OfflineTopic = fields.Value("offlineTopic")?.Quoted("a topic filter such as +/status"),
             OfflineWhen = ReportKeys.Read(fields.Value("offlineWhen")),
             AlarmTopic = fields.Value("alarmTopic")?.Quoted("a topic filter such as plant/+/alarms/+"),

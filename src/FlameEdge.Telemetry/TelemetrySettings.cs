@@ -213,6 +213,13 @@ public sealed class TelemetrySettings
     /// <summary>Fields that only rise, such as an energy meter's. Their increase per hour is used, and a fall is a missing value.</summary>
     public List<string> Counters { get; set; } = [];
 
+    /// <summary>
+    /// Up to three fields that set the machine's operating point, such as <c>["rpm", "load"]</c>. They need not be among the
+    /// <c>fields</c>. A monitor compares each window with those of the same point, and these fields are never unusual themselves.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<string>? OperatingPoint { get; set; }
+
     /// <summary>Topics on which devices report <c>offline</c>, such as <c>+/status</c>. A monitor then raises its alarm at once.</summary>
     public string? OfflineTopic { get; set; }
 
@@ -310,11 +317,12 @@ public sealed class TelemetrySettings
     /// <summary>The field with the name of a class; null if there is none.</summary>
     internal string? ClassField => LearnsNumbers ? null : Label.Field;
 
-    /// <summary>The fields whose numbers are read: first those for features, then those that only labels and rules need.</summary>
+    /// <summary>The fields whose numbers are read: first those for features, then those that only labels, rules and the monitor need.</summary>
     internal IEnumerable<string> NumberFields =>
         WatchedFields
             .Concat(Label.Rules.Select(static rule => rule.Field))
             .Concat(LearnsNumbers ? Label.Fields.Append(Label.Field).OfType<string>() : [])
+            .Concat(OperatingPoint ?? [])
             .Distinct();
 
     /// <summary>Unknown keys; they are refused.</summary>

@@ -27,6 +27,7 @@ internal sealed class ReadingDataset
         "lags",
         "hold",
         "counters",
+        "operatingPoint",
         "reservoir",
         "maxDevices",
     ];
