@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 
@@ -76,15 +77,10 @@ internal static class SensorFeatures
         return energies;
     }
 
-    // The second difference keeps the ringing of strikes and drops the rotation.
     private static double[] Envelope(ReadOnlySpan<double> window)
     {
         var envelope = new double[window.Length];
-        for (var i = 1; i + 1 < window.Length; i++)
-        {
-            envelope[i] = Math.Abs(window[i - 1] - (2 * window[i]) + window[i + 1]);
-        }
-
+        StrikeEnvelope.Write(window, envelope.AsSpan(1));
         var mean = PortableSums.Sum<double>(envelope) / envelope.Length;
         TensorPrimitives.Subtract(envelope, mean, envelope);
         return envelope;

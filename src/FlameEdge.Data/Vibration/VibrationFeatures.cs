@@ -107,15 +107,10 @@ internal static class VibrationFeatures
         }
     }
 
-    // The second difference keeps the ringing and removes the rotation. Its absolute value rises with each strike.
     private static double[] Envelope(ReadOnlySpan<double> samples)
     {
         var envelope = new double[samples.Length - 2];
-        for (var i = 0; i < envelope.Length; i++)
-        {
-            envelope[i] = Math.Abs(samples[i] - (2 * samples[i + 1]) + samples[i + 2]);
-        }
-
+        StrikeEnvelope.Write(samples, envelope);
         var mean = Mean(envelope);
         for (var i = 0; i < envelope.Length; i++)
         {
