@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Numerics;
 using System.Numerics.Tensors;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
@@ -10,7 +11,7 @@ namespace FlameEdge.Data;
 /// <summary>
 /// Computes the features of one field of a window. Telemetry and files both use it, so their results are equal bit for bit.
 /// </summary>
-/// <param name="Features">Some of <see cref="WindowSpec.Known"/>.</param>
+/// <param name="Features">Some of <see cref="WindowSpec.Known"/>, and <see cref="WindowSpec.Velocity"/>.</param>
 /// <param name="Bands">Limits in Hz; empty for none.</param>
 /// <param name="RateHz">Samples a second. Bands are refused without it.</param>
 internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyList<double> Bands, double? RateHz = null)
@@ -27,6 +28,9 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
 
     /// <summary>One of <see cref="SpectrumBins.Kinds"/> if a window holds the bins of a spectrum; null if it holds samples.</summary>
     public string? Bins { get; init; }
+
+    /// <summary>One of <see cref="Velocity.AccelerationUnits"/>; null if the unit is not known.</summary>
+    public string? AccelerationUnit { get; init; }
 
     /// <summary>The number of values for one field.</summary>
     public int Count { get; private init; } =
@@ -73,20 +77,44 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         }
     }
 
+    /// <summary>The <see cref="Fourier.Power"/> of the newest samples whose count is a power of two.</summary>
+    /// <remarks>Their mean is removed, because it would leak into the lowest band.</remarks>
+    public static double[] PowerOf(ReadOnlySpan<double> samples, Span<double> tapered = default)
+    {
+        samples = samples[^(1 << BitOperations.Log2((uint)samples.Length))..];
+        var room = ArrayPool<double>.Shared.Rent(samples.Length);
+        var centred = room.AsSpan(0, samples.Length);
+        TensorPrimitives.Subtract(samples, PortableSums.Sum(samples) / samples.Length, centred);
+        var power = Fourier.Power(centred, tapered);
+        ArrayPool<double>.Shared.Return(room);
+        return power;
+    }
+
+    /// <summary>The samples with their mean in place of missing ones; all 0 if all are missing.</summary>
+    public static double[] Filled(double[] samples) =>
+        HasGaps(samples) ? Filled(samples, MeanOf(samples) is not double.NaN and var mean ? mean : 0) : samples;
+
     private IEnumerable<double> ValuesOf(double[] samples, Shape shape)
     {
+        // One transform serves the spectrum, the bands and the velocity.
+        var rate = RateHz ?? 1;
+        var hasVelocity = Features.Contains(WindowSpec.Velocity);
+        var tapered = hasVelocity ? new double[Velocity.BinsOf(samples.Length, rate)] : [];
+        var needsPower = hasVelocity || Bands.Count > 1 || (Bins is null && Features.Contains("spectrum"));
+        var power = needsPower ? PowerOf(Filled(samples, shape.Mean), tapered) : [];
         var values = Features.SelectMany(feature =>
             feature switch
             {
                 "spectrum" when Bins is not null => SpectrumBins
                     .PowerOfBands(samples, Bins)
-                    .Select(static power => Math.Log10(Least + power)),
-                "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
-                "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
+                    .Select(static band => Math.Log10(Least + band)),
+                "spectrum" => Energies(power, s_equalLimits, EqualRate),
+                "envelope" => Energies(PowerOf(Envelope(samples, shape.Mean)), s_equalLimits, EqualRate),
+                WindowSpec.Velocity => [Velocity.Of(tapered, samples.Length, rate, AccelerationUnit)],
                 _ => [shape.Value(feature)],
             }
         );
-        return Bands.Count > 1 ? values.Concat(Energies(Filled(samples, shape.Mean), Bands, RateHz ?? 1)) : values;
+        return Bands.Count > 1 ? values.Concat(Energies(power, Bands, rate)) : values;
     }
 
     private static double[] Present(double[] samples) =>
@@ -104,12 +132,9 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         return HasGaps(distances) ? Filled(distances, MeanOf(distances)) : distances;
     }
 
-    // Uses the newest samples whose count is a power of two. Their mean is removed, because it would leak into the lowest band.
-    private static IEnumerable<double> Energies(double[] samples, IReadOnlyList<double> limits, double rateHz)
+    private static IEnumerable<double> Energies(double[] power, IReadOnlyList<double> limits, double rateHz)
     {
-        var length = 1 << BitOperations.Log2((uint)samples.Length);
-        var power = PowerOf(samples.AsSpan(samples.Length - length));
-        var binHz = rateHz / length;
+        var binHz = rateHz / Math.Max(1, 2 * power.Length);
         for (var band = 0; band + 1 < limits.Count; band++)
         {
             var energy = Least;
@@ -120,16 +145,6 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
 
             yield return Math.Log10(energy);
         }
-    }
-
-    private static double[] PowerOf(ReadOnlySpan<double> samples)
-    {
-        var room = ArrayPool<double>.Shared.Rent(samples.Length);
-        var centred = room.AsSpan(0, samples.Length);
-        TensorPrimitives.Subtract(samples, PortableSums.Sum(samples) / samples.Length, centred);
-        var power = Fourier.Power(centred);
-        ArrayPool<double>.Shared.Return(room);
-        return power;
     }
 
     private sealed class Shape

@@ -15,6 +15,9 @@ public sealed record LiveState
     /// <summary>Names and units of the fields in <c>values</c> and <c>states</c>, by field. Missing without any.</summary>
     public IReadOnlyDictionary<string, LiveField>? Shown { get; init; }
 
+    /// <summary>What people have entered about its bearing, which may be nothing. Missing if the dataset has no vibration.</summary>
+    public LiveBearing? Bearing { get; init; }
+
     /// <summary>A new device that may be sending in place of this silent one. Missing without one.</summary>
     public string? Successor { get; init; }
 
@@ -164,6 +167,9 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 
     /// <summary>Identifier of the incident in the device's state. Missing for a test, and for an alarm of all devices.</summary>
     public string? IncidentId { get; init; }
+
+    /// <summary>The damaged race of a bearing: <c>outer</c> or <c>inner</c>. Missing if the vibration shows none.</summary>
+    public string? Race { get; init; }
 
     /// <summary>Classes that are valid answers to this alarm.</summary>
     public IReadOnlyList<string>? Classes { get; init; }

@@ -52,6 +52,12 @@ internal interface IWindowLearner
         // Only relative specialists need them.
     }
 
+    /// <summary>Replaces the races that the labelled faults had, by class.</summary>
+    void SetRaces(IReadOnlyDictionary<string, Race> races)
+    {
+        // Only relative specialists pass them on.
+    }
+
     /// <summary>Receives people's answer about a class in these windows of a device.</summary>
     void Judge(string device, string name, ClassJudgement judgement, IReadOnlyList<float[]> windows)
     {

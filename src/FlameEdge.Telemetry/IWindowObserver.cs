@@ -58,6 +58,10 @@ internal interface IWindowObserver
     /// <summary>The topic level of a known device. No two devices have the same level.</summary>
     string LevelOf(string device) => DeviceName.LevelOf(device);
 
+    /// <summary>Receives the samples of a window just before its features. The observer must not keep the arrays.</summary>
+    /// <param name="window">[fields][samples], in the order of the dataset's number fields.</param>
+    void NoteBurst(string device, double[][] window) { }
+
     /// <summary>A window is complete.</summary>
     /// <param name="device">The device's name from the topic; empty if all messages are of one device.</param>
     /// <param name="features">The window's features. The observer may keep the array.</param>

@@ -8,4 +8,7 @@ internal sealed record NeighbourHint(string Class, double Confidence, string Fro
 {
     /// <summary>True if a specialist has seen the class. A lent model knows only its own machines' levels, and is often wrong.</summary>
     public bool IsRelative { get; init; }
+
+    /// <inheritdoc cref="Resemblance.Race"/>
+    public Race Race { get; init; }
 }

@@ -1,4 +1,5 @@
 using FlameEdge.Data;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -56,6 +57,8 @@ internal static class TelemetryKeys
             Decode = DecodingKeys.Read(fields.Value("decode")),
             Burst = BurstKeys.Read(fields.Value("burst")),
             Bins = fields.Value("bins")?.OneOf(SpectrumBins.Kinds),
+            AccelerationUnit = fields.Value("accelerationUnit")?.OneOf(Velocity.AccelerationUnits),
+            BearingOrders = fields.Value("bearingOrders")?.Texts("""["bpfo", "bpfi"]"""),
             Window = WindowOf(fields.Given("window")),
             Size = fields.Value("size") is { } size
                 ? [.. OneOrList(size).Select(static side => side.Whole(1, MediaChecks.MaxSide) ?? 1)]
@@ -90,7 +93,7 @@ internal static class TelemetryKeys
     private static List<string>? FeaturesOf(FieldValue? value) =>
         value?.Node is SpecScalar { Text: WindowSpec.Raw }
             ? [WindowSpec.Raw]
-            : value?.Texts("""["mean", "std"]""", static one => one.OneOf([.. WindowSpec.Known, WindowSpec.Raw]));
+            : value?.Texts("""["mean", "std"]""", static one => one.OneOf([.. WindowSpec.Known, WindowSpec.Velocity, WindowSpec.Raw]));
 
     // A time stays as it is written, because stored readings are kept only for settings with the same text.
     private static string? TimeOf(FieldValue? value) =>

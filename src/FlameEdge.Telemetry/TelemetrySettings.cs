@@ -170,13 +170,25 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Bins { get; set; }
 
+    /// <summary>The unit of an accelerometer's samples: <c>g</c>, <c>mg</c> or <c>m/s2</c>. The feature <c>velocity</c> needs it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AccelerationUnit { get; set; }
+
+    /// <summary>
+    /// The two fields that hold the orders of a bearing's outer and inner race, such as <c>["bpfo", "bpfi"]</c>. An order is the number of
+    /// strikes in one turn of the shaft. With them and the speed, an alarm names the damaged race.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<string>? BearingOrders { get; set; }
+
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();
 
     /// <summary>
     /// Features of each field: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
-    /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples. <c>samples</c> alone gives a model the
-    /// samples themselves. Clips get all features by default, and pictures get their texture.
+    /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples. <c>velocity</c> is the RMS in mm/s from 10 to
+    /// 1000 Hz, and needs <c>accelerationUnit</c>. <c>samples</c> alone gives a model the samples themselves.
+    /// Clips get all features by default, and pictures get their texture.
     /// </summary>
     public List<string> Features
     {
@@ -323,6 +335,7 @@ public sealed class TelemetrySettings
             .Concat(Label.Rules.Select(static rule => rule.Field))
             .Concat(LearnsNumbers ? Label.Fields.Append(Label.Field).OfType<string>() : [])
             .Concat(OperatingPoint ?? [])
+            .Concat(BearingOrders ?? [])
             .Distinct();
 
     /// <summary>Unknown keys; they are refused.</summary>

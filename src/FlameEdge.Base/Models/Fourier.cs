@@ -14,8 +14,9 @@ internal static class Fourier
     private static readonly int[]?[] s_orders = new int[]?[32];
 
     /// <summary>|X[k]|²/n² for the bins below half the rate: [n/2]; n must be a power of two.</summary>
+    /// <param name="tapered">Receives the same for the first bins under a Hann window, apart from bin 0. At most n/2 values.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static double[] Power(ReadOnlySpan<double> samples)
+    public static double[] Power(ReadOnlySpan<double> samples, Span<double> tapered = default)
     {
         var length = samples.Length;
         var power = new double[length / 2];
@@ -53,6 +54,14 @@ internal static class Fourier
         {
             var (x, y) = (real[bin] * share, imaginary[bin] * share);
             power[bin] = (x * x) + (y * y);
+        }
+
+        // A Hann window subtracts a part of each bin's neighbours, so it needs no second transform.
+        for (var bin = 1; bin < tapered.Length; bin++)
+        {
+            var x = ((0.5 * real[bin]) - (0.25 * (real[bin - 1] + real[bin + 1]))) * share;
+            var y = ((0.5 * imaginary[bin]) - (0.25 * (imaginary[bin - 1] + imaginary[bin + 1]))) * share;
+            tapered[bin] = (x * x) + (y * y);
         }
 
         ArrayPool<double>.Shared.Return(room);

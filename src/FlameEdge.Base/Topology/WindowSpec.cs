@@ -21,10 +21,13 @@ public sealed record WindowSpec
     /// <summary>The feature that keeps the samples themselves. It excludes all others.</summary>
     internal const string Raw = "samples";
 
+    /// <summary>The feature that needs a rate and a unit. Only telemetry has them, so it is not among <see cref="Known"/>.</summary>
+    internal const string Velocity = "velocity";
+
     /// <summary>The most samples of all columns together in a window of <see cref="Raw"/> samples.</summary>
     internal const int MaxRawValues = 1 << 20;
 
-    /// <summary>All features that are computed from samples.</summary>
+    /// <summary>All features that are computed from the samples alone.</summary>
     internal static readonly IReadOnlyList<string> Known = [.. Statistics, .. Spectra];
 
     /// <summary>The number of rows in a window, 1 to 65536.</summary>

@@ -271,6 +271,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     }
 
     /// <inheritdoc/>
+    public void SetRaces(IReadOnlyDictionary<string, Race> races) => site.WithRelative(relative => relative.Races = races);
+
+    /// <inheritdoc/>
     public void Judge(string device, string name, ClassJudgement judgement, IReadOnlyList<float[]> windows)
     {
         if (site.Classes.Find(name) is { } label and > 0)
@@ -305,7 +308,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             Hint = HintOf(naming),
             IsRelative = naming.Relative is not null,
             Resemblance = naming is { KnownFrom: { } helper, Relative.FaultyPart: { } row }
-                ? new(AgentOf(helper), MovedValues.Of(rows.Names, row, rows.RateHz))
+                ? new(AgentOf(helper), MovedValues.Of(rows.Names, row, rows.RateHz)) { Race = naming.Relative.Race }
                 : null,
         };
     }
@@ -320,7 +323,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             _ => default((int Label, float Confidence, string Helper)?),
         };
         return hint is { } found && site.Classes.NameOf(found.Label) is { } name
-            ? new(name, found.Confidence, AgentOf(found.Helper)) { IsRelative = naming.Relative?.Hint is not null }
+            ? new(name, found.Confidence, AgentOf(found.Helper)) { IsRelative = naming.Relative?.Hint is not null, Race = naming.Relative?.HintRace ?? Race.None }
             : null;
     }
 

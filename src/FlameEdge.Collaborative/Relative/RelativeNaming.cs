@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry;
+
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>The prediction of the relative specialists for a window.</summary>
@@ -19,6 +21,12 @@ internal sealed record RelativeNaming(float[] Row, bool[] Decides)
 
     /// <summary><see cref="Row"/> with 0 for values that do not belong to the fault. Set together with <see cref="Helper"/>.</summary>
     public float[]? FaultyPart { get; init; }
+
+    /// <summary>The race that the labelled fault had at the <see cref="Helper"/>.</summary>
+    public Race Race { get; init; }
+
+    /// <summary>The same for the <see cref="Hint"/>.</summary>
+    public Race HintRace { get; init; }
 
     /// <summary>A class whose specialist fires, but outside its range or on a device that often looks so; null for none.</summary>
     public (int Label, float Answer, string Helper)? Hint { get; init; }

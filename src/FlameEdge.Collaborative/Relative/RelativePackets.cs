@@ -1,5 +1,6 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 
@@ -9,6 +10,10 @@ namespace FlameEdge.Collaborative.Relative;
 /// </summary>
 internal sealed class RelativePackets(SiteSetup setup)
 {
+    // Relative specialists have no cut, so its place holds the races of the first classes. Agents that do not know races ignore it.
+    private const int RaceBits = 2;
+    private const int MaxRaces = 16 / RaceBits;
+
     private readonly ulong _contract = (setup with { Inputs = $"{setup.Inputs}|relative" }).InputContract;
 
     /// <summary>True if the bytes claim to be a packet of relative specialists of this job.</summary>
@@ -24,6 +29,7 @@ internal sealed class RelativePackets(SiteSetup setup)
             {
                 ModelHash = first,
                 Lineage = corrections,
+                Cut = (ushort)specialists.Take(MaxRaces).Select(static (one, at) => (int)one.Race << (RaceBits * at)).Sum(),
                 InputContract = _contract,
                 Inputs = setup.RowSize,
                 CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
@@ -48,11 +54,15 @@ internal sealed class RelativePackets(SiteSetup setup)
     {
         var read = PacketReader.Read(packet).Knowledge;
         // Open runs only if the packet has classes, so the packet is not null.
-        return [.. (read?.Classes ?? []).Select(knowledge => Open(read!, knowledge, helper, content))];
+        return [.. (read?.Classes ?? []).Select((_, at) => Open(read!, at, helper, content))];
     }
 
-    private (ulong, RelativeSpecialist?, Refusal?) Open(KnowledgePacket packet, ClassKnowledge knowledge, string helper, ulong content)
+    private static Race RaceOf(KnowledgePacket packet, int at) =>
+        at < MaxRaces && (Race)((packet.Cut >> (RaceBits * at)) % (1 << RaceBits)) is var race && Enum.IsDefined(race) ? race : Race.None;
+
+    private (ulong, RelativeSpecialist?, Refusal?) Open(KnowledgePacket packet, int at, string helper, ulong content)
     {
+        var knowledge = packet.Classes[at];
         var isPlain = knowledge is { Value: null, Channels.Count: 0, Scattered.Count: 0, Layers.Count: > 0 };
         if (!isPlain || packet.InputContract != _contract || packet.Inputs != setup.RowSize || packet.AveragingFactor != 1)
         {
@@ -70,6 +80,6 @@ internal sealed class RelativePackets(SiteSetup setup)
             knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
             DateTimeOffset.MaxValue
         );
-        return (knowledge.LabelId, new(knowledge, origin) { Corrections = packet.Lineage }, null);
+        return (knowledge.LabelId, new(knowledge, origin) { Corrections = packet.Lineage, Race = RaceOf(packet, at) }, null);
     }
 }

@@ -2,6 +2,7 @@ using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Parameters;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 
@@ -33,8 +34,11 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     /// <summary>The helper's count of corrections when it sent the specialist.</summary>
     public uint Corrections { get; init; }
 
+    /// <summary>The race of a bearing that the labelled fault had.</summary>
+    public Race Race { get; set; }
+
     /// <summary>The same specialist for a class of another name.</summary>
-    public RelativeSpecialist For(ulong labelId) => new(knowledge with { LabelId = labelId }, origin) { Corrections = Corrections };
+    public RelativeSpecialist For(ulong labelId) => new(knowledge with { LabelId = labelId }, origin) { Corrections = Corrections, Race = Race };
 
     /// <summary>True if a relative row lies within the <see cref="FaultRange"/>, or the specialist has none.</summary>
     public bool Covers(float[] row) => knowledge.Range is not { } range || FaultRange.Holds(range, row);

@@ -46,6 +46,9 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>Decides for each class whether the site's network answers in place of the specialists.</summary>
     public NetworkContest Contest { get; }
 
+    /// <summary>The races that the site's labelled faults had, by the name of their class. The monitor stores them.</summary>
+    public IReadOnlyDictionary<string, Race> Races { get; set; } = new Dictionary<string, Race>();
+
     /// <summary>True if something has changed after the last <see cref="Review"/>.</summary>
     public bool IsDue { get; private set; }
 
@@ -322,6 +325,11 @@ internal sealed class RelativeSpecialists : IRemembered
             where !revoked.Contains(own.Origin.ModelHash)
             select own,
         ];
+        foreach (var one in offered)
+        {
+            one.Race = Races.GetValueOrDefault(_setup.Classes[Array.IndexOf(_setup.LabelIds, one.Knowledge.LabelId)]);
+        }
+
         return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), _corrections.Applied);
     }
 
@@ -353,10 +361,11 @@ internal sealed class RelativeSpecialists : IRemembered
     {
         var unconfirmed = _rows.Count(label) == 0 ? _classes[label].Borrowed : null;
         var helper = unconfirmed?.Origin.Helper;
+        var race = unconfirmed?.Race ?? Race.None;
         if ((helper is not null && namedShare > MaxNamedShare) || (answer > 0 && !_classes[label].Covers(naming.Row)))
         {
             var isHint = answer > (naming.Hint?.Answer ?? 0) && unconfirmed?.Resembles(naming.Row) != false;
-            return isHint ? naming with { Hint = (label, answer, helper ?? _setup.Name) } : naming;
+            return isHint ? naming with { Hint = (label, answer, helper ?? _setup.Name), HintRace = race } : naming;
         }
 
         if (answer < naming.Answer || (answer <= naming.Answer && helper is not null))
@@ -365,6 +374,6 @@ internal sealed class RelativeSpecialists : IRemembered
         }
 
         naming = naming with { Answer = answer };
-        return answer > 0 ? naming with { Label = label, Helper = helper, FaultyPart = unconfirmed?.FaultyPartOf(naming.Row) } : naming;
+        return answer > 0 ? naming with { Label = label, Helper = helper, Race = race, FaultyPart = unconfirmed?.FaultyPartOf(naming.Row) } : naming;
     }
 }

@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Media;
 
@@ -32,6 +33,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly ClassPosts _classes;
     private readonly HeldReceipts _receipts = new();
     private readonly BacklogWait _backlog = new();
+    private readonly BurstPlaces _bursts;
     private long _windows;
     private bool _isTurnWanted = true;
     private readonly ModelInUse _model = new();
@@ -53,6 +55,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         _posts = new(terms, time.GetUtcNow(), new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
         Recent = new(terms.Values.Count + (terms.Raw?.Length ?? 0));
         _devices = new(terms, _posts, Recent, journal);
+        _bursts = new(terms.Fields.Count);
         _questions = new(terms, _devices);
         _blind = new(terms, _devices, _posts);
         _classes = new(terms.Dataset, _blind.Lines);
@@ -227,6 +230,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             var age = (utc - DateTimeOffset.UnixEpoch).TotalSeconds - seconds;
             if (age > -s_clockAhead.TotalSeconds && age < s_oldestBacklog.TotalSeconds && GetOrAdd(device, Now) is { } sender)
             {
+                CheckLimits(sender, features);
                 if (sender.TakeEarlier(_terms.Join(features, values), utc.AddSeconds(-Math.Max(0, age))) is { } row)
                 {
                     Recent.Add(sender.Level, row, Now);
@@ -352,6 +356,18 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
+    public void NoteBurst(string device, double[][] window)
+    {
+        if (_terms.Vibration is not null)
+        {
+            lock (_gate)
+            {
+                _devices.Named(device)?.Bearing?.Take(window, _bursts, _time.GetUtcNow());
+            }
+        }
+    }
+
+    /// <inheritdoc/>
     public bool Knows(string device)
     {
         lock (_gate)
@@ -390,6 +406,8 @@ internal sealed class DatasetMonitor : IWindowObserver
                     samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField])
                 );
                 var named = _model.ClassOf(window, sender.Level, raw);
+                named = sender.Bearing is { } bearing ? bearing.Checked(named) : named;
+                CheckLimits(sender, window);
                 sender.Use(_model.Numbers, Now);
                 if (sender.Take(window, named, _model, Now, utc, raw) is { } row)
                 {
@@ -517,6 +535,14 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             return _devices.Named(device) is { } one ? DeviceSnapshot.Take(one, Now, _time.GetUtcNow()) : null;
+        }
+    }
+
+    private void CheckLimits(WatchedDevice device, float[] window)
+    {
+        if (device.Limits.TakeWindow(window, Now, _backlog.IsReading))
+        {
+            NoteFault(device);
         }
     }
 

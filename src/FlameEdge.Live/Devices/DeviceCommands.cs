@@ -3,6 +3,7 @@ using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -18,7 +19,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
         "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, place TEXT, undo, unlearn ID, test, forget, "
-        + "limit FIELD above 80, field FIELD unit TEXT, field FIELD name TEXT, successor DEVICE, history 8h a1 or journal 7d a1";
+        + "limit FIELD above 80, field FIELD unit TEXT, field FIELD name TEXT, successor DEVICE, bearing speed 1480, "
+        + "bearing orders 3.58 5.42, spectrum a1, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
@@ -36,7 +38,12 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
         if (words is ["history", .. var rest])
         {
-            return AskForHistory(meant, rest);
+            return AskForHistory(meant, HistoryRequest.Read(meant[0].Level, rest));
+        }
+
+        if (words is ["spectrum", .. var mark])
+        {
+            return terms.Vibration is null ? BearingCommand.NoSignal : AskForHistory(meant, HistoryRequest.OfSpectrum(meant[0].Level, mark));
         }
 
         var why = words switch
@@ -53,6 +60,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ["resume"] => ForEach(meant, device => Resume(device, now)),
             ["test"] => ForEach(meant, device => Test(device, now)),
             ["limit", .. var limit] => Limit(level, meant, limit),
+            ["bearing", .. var facts] => BearingCommand.Do(facts, meant.ConvertAll(static device => device.Bearing)),
             ["name", ..] => Rename(level, meant[0], CommandText.RestOf(text)),
             ["place", ..] => Describe(meant, CaptionCommand.Place(CommandText.RestOf(text), CaptionsOf(meant))),
             ["field", .. var field] => Describe(meant, CaptionCommand.Field(field, terms.Described.Names, CaptionsOf(meant))),
@@ -147,7 +155,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private string? Limit(string level, List<WatchedDevice> meant, string[] words)
     {
-        if (LimitCommand.Do(words, terms.Fields, meant.ConvertAll(static device => device.Limits)) is { } why)
+        if (LimitCommand.Do(words, [.. terms.Fields, .. terms.Velocities], meant.ConvertAll(static device => device.Limits)) is { } why)
         {
             return why;
         }
@@ -209,8 +217,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         return null;
     }
 
-    private string? AskForHistory(List<WatchedDevice> meant, string[] words) =>
-        HistoryRequest.Read(meant[0].Level, words) switch
+    private string? AskForHistory(List<WatchedDevice> meant, HistoryRequest? asked) =>
+        asked switch
         {
             _ when !terms.SendsHistory => HistoryIsOff,
             null => Usage,

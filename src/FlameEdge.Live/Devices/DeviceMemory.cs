@@ -5,6 +5,7 @@ using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Questions;
 using FlameEdge.Live.Settings;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -83,6 +84,9 @@ internal sealed record DeviceMemory
 
     /// <summary>How unusual the device was.</summary>
     public UnusualMemory? Unusual { get; init; }
+
+    /// <summary>Its bearing; null if nothing is known of it.</summary>
+    public BearingMemory? Bearing { get; init; }
 
     /// <summary>Its false alarms; null for none.</summary>
     public FalseAlarmMemory? FalseAlarms { get; init; }

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Vibration;
 
 namespace FlameEdge.Live.Devices;
 
@@ -93,6 +94,24 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         lock (gate)
         {
             return devices.At(level)?.Captions.Fields?.ToList() ?? [];
+        }
+    }
+
+    /// <inheritdoc cref="SpectrumParts.Of"/>
+    public SpectrumParts? BurstOf(string level)
+    {
+        lock (gate)
+        {
+            return SpectrumParts.Of(devices.At(level));
+        }
+    }
+
+    /// <summary>The periods of all devices in which the lines showed a race, and which people have labelled.</summary>
+    public IReadOnlyList<RacePeriod> LabelledRaces()
+    {
+        lock (gate)
+        {
+            return [.. devices.All.SelectMany(static device => device.Bearing?.Periods.Labelled ?? [])];
         }
     }
 

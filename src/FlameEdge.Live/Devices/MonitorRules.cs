@@ -2,6 +2,7 @@ using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Settings;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
@@ -115,6 +116,12 @@ internal sealed record MonitorRules
     /// <summary>The dataset's samples a second; null if it names none.</summary>
     public double? RateHz { get; init; }
 
+    /// <summary>How races are named; null if the dataset has no signal.</summary>
+    public VibrationRules? Vibration { get; init; }
+
+    /// <summary>The values of a window that can have a fixed limit as a field can, such as <c>x velocity</c>.</summary>
+    public IEnumerable<string> Velocities => FixedRules.VelocitiesOf(Fields, Features);
+
     /// <summary>The dataset's features, as its settings name them.</summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
@@ -180,6 +187,7 @@ internal sealed record MonitorRules
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
             RateHz = dataset.RateHz,
+            Vibration = VibrationRules.Of(dataset),
             Sampling = WindowBuffer.Described(dataset),
             Window = new()
             {

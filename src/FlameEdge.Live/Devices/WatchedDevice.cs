@@ -6,6 +6,7 @@ using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -68,7 +69,8 @@ internal sealed class WatchedDevice
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
         _classes = new(terms, memory, now);
-        _sources = new(terms, _shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout, Journal);
+        Bearing = terms.Vibration is { } vibration ? new(terms, vibration, memory?.Bearing) : null;
+        _sources = new(terms, _shown, _silence, _classes, _usual, Bearing, memory, new(now, now, utc), AskAbout, Journal);
         _unchecked = new(terms, _silence, States);
 
         // The values of a stored window have other places after a change of the fields.
@@ -122,6 +124,9 @@ internal sealed class WatchedDevice
 
     /// <summary>The classes that it shows.</summary>
     public ClassWatch Classes => _classes;
+
+    /// <summary>Its bearing; null if the dataset has no signal.</summary>
+    public BearingWatch? Bearing { get; }
 
     /// <summary>What it learns from its history and from answers.</summary>
     public DeviceLessons Lessons { get; }
@@ -354,6 +359,7 @@ internal sealed class WatchedDevice
             _usual.Take(compared, peers, _clock.Age(now), utc, facts);
         }
 
+        Bearing?.Judge(features, last.IsUnusual || _usual.OfLimit > 1 || _classes.ShowsFault || Limits.IsBroken, _usual.IsLearning);
         _minute.Offer(last);
         _classes.Hints.Take(named, now, utc);
         Targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
@@ -507,6 +513,7 @@ internal sealed class WatchedDevice
             Heard = LastValueTime(now, utc),
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
+            Bearing = Bearing?.Given,
             Unchecked = LacksClass ? _terms.Fields : _unchecked.Of(Known),
             Ended = Alarm is null ? Causes.LastEnd : null,
             Silent = IsSilent,
@@ -555,6 +562,7 @@ internal sealed class WatchedDevice
             CorrectedClass = _classes.Corrected,
             Question = Question,
             Change = _changes.Last,
+            Bearing = Bearing?.Save(),
             Heard = LastValueTime(now, utc),
             Since = _since,
             Paused = utc + (_pausedUntil - now),

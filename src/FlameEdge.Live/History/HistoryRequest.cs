@@ -24,6 +24,13 @@ internal sealed record HistoryRequest(string Level, TimeSpan Length, string Mark
     /// <summary>True for hourly figures in place of windows.</summary>
     public bool IsHourly { get; init; }
 
+    /// <summary>True for the spectrum of the last burst in place of rows.</summary>
+    public bool IsSpectrum { get; init; }
+
+    /// <summary>Reads the words after <c>spectrum</c>; null unless they are one id.</summary>
+    public static HistoryRequest? OfSpectrum(string level, ReadOnlySpan<string> words) =>
+        words is [{ Length: <= LongestMark } mark] ? new(level, TimeSpan.Zero, mark) { IsSpectrum = true } : null;
+
     /// <summary>Reads the words after <c>history</c>: <c>8h brief a1</c>, or <c>8h [hourly] [until TIME] a1</c>.</summary>
     /// <returns>Null if the words have another form.</returns>
     public static HistoryRequest? Read(string level, ReadOnlySpan<string> words)

@@ -91,7 +91,7 @@ internal static class NotificationText
 
     // Only a class alarm needs the value added. Other kinds have their value in the text already, or have none.
     private static string WithFirstValue(LiveAlarm alarm) =>
-        alarm is { Kind: "class", Because: [var first, ..] } && !alarm.Text.Contains(first.Value, StringComparison.Ordinal)
+        alarm is { Kind: "class", Race: null, Because: [var first, ..] } && !alarm.Text.Contains(first.Value, StringComparison.Ordinal)
             ? $"{alarm.Text}: {AlarmWords.Reason(first)}"
             : alarm.Text;
 }

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 
@@ -69,6 +70,11 @@ internal sealed class HistoryReplies(
 
     private async Task<IReadOnlyList<byte[]>> PartsAsync(HistoryRequest request, CancellationToken cancellationToken)
     {
+        if (request.IsSpectrum)
+        {
+            return SpectrumParts.MessagesOf(monitor.Overview.BurstOf(request.Level), request.Mark, monitor.Terms);
+        }
+
         var now = host.Time.GetUtcNow();
         var to = request.Until is { } until && until < now ? until : now;
         var level = request.Level;

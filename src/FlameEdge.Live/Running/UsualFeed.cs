@@ -1,5 +1,6 @@
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Running;
@@ -14,6 +15,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
     private IWindowLearner? _learner;
+    private Dictionary<string, Race>? _races;
 
     /// <summary>
     /// Chooses the usual windows of one device again: at first, when their number has grown, after an answer, and each hour.
@@ -24,6 +26,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         if (learner != _learner)
         {
             _learner = learner;
+            _races = null;
             _fed.Clear();
         }
 
@@ -32,6 +35,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             return;
         }
 
+        PassRaces(learner);
         var devices = monitor.Lessons.QuietWindows();
         foreach (var gone in _fed.Keys.Except(devices.Select(static device => device.Level), StringComparer.Ordinal).ToList())
         {
@@ -60,6 +64,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             return;
         }
 
+        PassRaces(learner);
         float[][] windows = [.. rows.Select(static row => row.Values)];
         if (monitor.Lessons.Contradict(answer) is { } named && monitor.Terms.NameOf(named) is { } wrong && wrong != answer.Class)
         {
@@ -117,6 +122,21 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             [{ IsOld: false }, ..] => Math.Max(UsualWindow.Fewest, windows / 8),
             _ => usual.Count < most ? usual.Count : null,
         };
+
+    private void PassRaces(IWindowLearner learner)
+    {
+        if (monitor.Terms.Vibration is null)
+        {
+            return;
+        }
+
+        var races = RacePeriods.OfClasses(monitor.Overview.LabelledRaces(), monitor.Terms.NameOf);
+        if (_races?.SequenceEqual(races) != true)
+        {
+            _races = races;
+            learner.SetRaces(races);
+        }
+    }
 
     private bool IsDue(string level, long windows) =>
         !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= s_hour;

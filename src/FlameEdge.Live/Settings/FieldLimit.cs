@@ -20,5 +20,8 @@ internal sealed record FieldLimit(string Field, double? Above = null, double? Be
     /// <summary>Why the limit cannot be used; null if it can.</summary>
     internal string? Problem => Below > Above ? $"every reading would raise an alarm for {Text}; make 'above' the higher number" : null;
 
+    /// <summary>True if a value lies beyond the limit.</summary>
+    public bool IsBrokenBy(double value) => value > Above || value < Below;
+
     public static FieldLimit Of(LimitSettings settings) => new(settings.Field, settings.Above, settings.Below);
 }

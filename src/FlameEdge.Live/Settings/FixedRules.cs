@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
@@ -42,11 +43,23 @@ internal static class FixedRules
     public static IEnumerable<(string Key, string Why)> Misfits(MonitorSettings settings, TelemetrySettings dataset)
     {
         var states = AllRules(settings).Select(rule => (rule.Key, Why: Missing(rule.Field, dataset.States ?? [], "states")));
+        List<string> limited = [.. dataset.Fields, .. VelocitiesOf(dataset.Fields, dataset.Features)];
         var limits = (settings.Limits ?? []).Select(
-            (limit, at) => (Key: $"limits[{at}].field", Why: Missing(limit.Field, dataset.Fields, "fields"))
+            (limit, at) => (Key: $"limits[{at}].field", Why: MissingForLimit(limit.Field, limited))
         );
         return from one in states.Concat(limits) where one.Why is not null select (one.Key, one.Why);
     }
+
+    /// <summary>The names of the fields' velocities; empty without that feature.</summary>
+    public static IEnumerable<string> VelocitiesOf(IEnumerable<string> fields, IReadOnlyList<string> features) =>
+        features.Contains(WindowSpec.Velocity) ? fields.Select(static field => $"{field} {WindowSpec.Velocity}") : [];
+
+    /// <summary>Explains a name that can have no limit; null if it can.</summary>
+    /// <param name="names">The dataset's fields and velocities.</param>
+    public static string? MissingForLimit(string name, IReadOnlyList<string> names) =>
+        !names.Contains(name) && names.Any(field => name == $"{field} {WindowSpec.Velocity}")
+            ? $"{ReceivedText.Quote(name)} is not computed; set the dataset's 'accelerationUnit', and add velocity to its 'features'"
+            : Missing(name, names, "fields");
 
     /// <summary>Explains a name that is not in a list of the dataset; null if it is there.</summary>
     public static string? Missing(string name, IReadOnlyList<string> names, string key)

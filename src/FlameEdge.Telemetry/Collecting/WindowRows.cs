@@ -80,6 +80,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
 
             // The learner is first: the monitor asks it for the window's class.
             Learner?.See(level, watched);
+            Observer?.NoteBurst(device.Name, window.Fields);
             Observer?.Take(device.Name, watched, measured?.Values ?? [], settings.IsRaw ? features : []);
         }
 

@@ -43,13 +43,13 @@ internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, I
     public DatasetDraft? ApplyTo(DatasetDraft draft, IReadOnlyList<TopicTrial> topics)
     {
         var copy = draft.WithFields(Fields).With([.. Keys.Select(static key => (key.Key, JsonNode.Parse(key.Json)))]);
+
+        // Gateways that learn together need exactly the same rate.
+        copy = draft.Signal?.RateHz is null || RateHz is null ? copy : copy.With(("rateHz", RateHz));
         if (copy.Refusal() is not null || !SignalSettings.Fits(draft, copy.Settings, RateHz))
         {
             return null;
         }
-
-        // Gateways that learn together need exactly the same rate.
-        copy = draft.Signal?.RateHz is null || RateHz is null ? copy : copy.With(("rateHz", RateHz));
 
         var read = new DatasetTrial(copy.Settings, topics.Select(static topic => topic.Topic)).Topics;
         return topics.SelectMany(static topic => topic.Devices).Except(read.SelectMany(static topic => topic.Devices)).Any() ? null : copy;

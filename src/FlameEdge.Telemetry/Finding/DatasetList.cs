@@ -54,7 +54,7 @@ internal sealed class DatasetList(SurveyContext context)
             .Where(name => !_names.Contains(name))
             .SelectMany(name => Named(draft, name, topics))
             .First();
-        named = SignalSettings.WithRate(named);
+        named = SignalSettings.WithVibration(SignalSettings.WithRate(named), isCopy: source is not null);
         if (named.Refusal() is { } refusal)
         {
             return refusal;

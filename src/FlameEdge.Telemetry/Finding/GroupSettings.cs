@@ -19,7 +19,7 @@ internal static class GroupSettings
 
             // Parts can be joined only if the length of a burst is known.
             drafts.Add(signal.Parts is null ? draft : draft.With(SignalSettings.Window(signal)));
-            traces.RemoveAll(trace => signal.Fields.Contains(trace.Name));
+            traces.RemoveAll(trace => signal.Fields.Contains(trace.Name) || signal.Orders?.Contains(trace.Name) == true);
             leftOut.AddRange(traces.Where(SignalNames.IsLayout).Select(static trace => new LeftOut(trace.Name, "settings")));
             traces.RemoveAll(SignalNames.IsLayout);
         }

@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -28,6 +29,12 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
 
     /// <summary>The value of <c>bins</c> if the fields hold a spectrum; null if they hold samples.</summary>
     public string? Bins { get; init; }
+
+    /// <summary>The value of <c>accelerationUnit</c>; null if the unit is not known.</summary>
+    public string? Unit { get; init; }
+
+    /// <summary>The value of <c>bearingOrders</c>; null if the senders name no orders.</summary>
+    public List<string>? Orders { get; init; }
 
     /// <summary>Samples a second, if all senders name the same. The pace of messages is no measure, because they may be bursts.</summary>
     public double? RateHz =>
@@ -101,6 +108,8 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
             Fewest = channels
                 .Where(one => (one.Source.Parts is null) == (first.Source.Parts is null))
                 .Min(static one => one.Trace.Samples > 0 ? one.Trace.FewestSamples : one.Samples),
+            Unit = VibrationFacts.UnitOf(channels.Select(static one => (one.Source, one.Trace))),
+            Orders = VibrationFacts.OrdersOf(sources),
             IsOfReadings = first.Trace.Samples == 0,
             Parts = first.Source.Parts,
         };

@@ -51,6 +51,9 @@ internal sealed record SensorSource
     /// <summary>All its fields with numbers, also settings such as the sample rate.</summary>
     public List<FieldTrace> Numbers { get; init; } = [];
 
+    /// <summary>The unit that its messages name for all their samples; null for none.</summary>
+    public string? Unit { get; init; }
+
     /// <summary>The fewest objects or lines of one device that a message had.</summary>
     public int ReadingsInMessage { get; init; } = 1;
 

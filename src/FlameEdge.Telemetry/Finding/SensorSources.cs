@@ -185,6 +185,7 @@ internal sealed class SensorSources
             QualityField = seen.Form != "json" ? null : product?.Rule.QualityField ?? MarkKeyOf(traces.Values),
             Places = PlacesOf(previous),
             Numbers = [.. traces.Values.Where(static trace => trace.HasNumbers)],
+            Unit = VibrationFacts.CommonUnit(traces.Values),
             ReadingsInMessage = seen.FewestReadings / previous.Count,
             DeviceFields = keys,
             Devices = [.. previous.Keys],

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Data;
+using FlameEdge.Telemetry.Finding.Signals;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -66,6 +67,7 @@ internal static class SignalNames
             ? field.Constant is not null && LastWords(field) is [.., var last] && s_frequencies.Contains(last)
             : RateOf(field) is not null
                 || RateOfBins(field, 1) is not null
+                || VibrationFacts.IsOrder(field)
                 || (field.Constant is not null && LastWords(field).Exists(s_layout.Contains));
 
     /// <summary>The rate that the width of a spectrum's bins or its highest frequency gives; null for any other field.</summary>

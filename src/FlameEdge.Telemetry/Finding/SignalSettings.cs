@@ -1,7 +1,9 @@
 using System.Numerics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -30,8 +32,9 @@ internal static class SignalSettings
         [
             ("burst", burst is null ? null : ToJson(burst)),
             ("bins", signal.Bins),
+            ("accelerationUnit", signal.Unit),
             ("window", new JsonObject { ["samples"] = LengthOf(signal) }),
-            ("features", new JsonArray([.. features.Select(static name => (JsonNode)name)])),
+            ("features", ListOf(features)),
         ];
     }
 
@@ -74,6 +77,27 @@ internal static class SignalSettings
         return timed.With(("rateHz", draft.Settings.RateHz ?? rate));
     }
 
+    /// <summary>Adds the velocity and the bearing's orders to a draft that has its rate, as far as its windows allow them.</summary>
+    /// <param name="isCopy">True if the features are those of another gateway, and must stay.</param>
+    public static DatasetDraft WithVibration(DatasetDraft draft, bool isCopy = false)
+    {
+        var settings = draft.Settings;
+        if (draft.Signal is not { } signal || !VibrationChecks.HasSignal(settings))
+        {
+            return draft;
+        }
+
+        var hasVelocity =
+            !isCopy
+            && signal.Unit is not null
+            && settings.Features is not [Spectrum]
+            && Velocity.Fits(WindowBuffer.LengthsOf(settings).Samples, settings.RateHz);
+        return draft.With(
+            ("features", ListOf(hasVelocity ? [.. settings.Features, WindowSpec.Velocity] : settings.Features)),
+            ("bearingOrders", signal.Orders is { } orders ? ListOf(orders) : null)
+        );
+    }
+
     /// <summary>What the user should know about a dataset's spectra; empty if it has none.</summary>
     public static IEnumerable<string> NotesOf(DatasetDraft draft)
     {
@@ -101,6 +125,8 @@ internal static class SignalSettings
             $"Alarms of {settings.Name} name bands from 1/16 to 16/16. For hertz, set 'rateHz' on each gateway.",
         ];
     }
+
+    private static JsonArray ListOf(List<string> names) => new([.. names.Select(static name => (JsonNode)name)]);
 
     private static bool HasUnequalBursts(RawSignal signal) =>
         signal is { IsUneven: true, IsOfReadings: false, Pause: not < BurstSeconds }

@@ -2,6 +2,7 @@ using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Journal;
+using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -26,6 +27,7 @@ internal sealed class AlarmSources
         SilenceWatch silence,
         ClassWatch classes,
         UsualWatch usual,
+        BearingWatch? bearing,
         DeviceMemory? memory,
         AlarmTime time,
         Action<LiveQuestion> ask,
@@ -44,24 +46,15 @@ internal sealed class AlarmSources
         Acceptance = new(terms, usual, memory, ask, IsAcceptanceBarred);
         FalseAlarms = new(terms, usual, journal, memory?.FalseAlarms);
         Test = new(shown, usual);
+        var isAtOnce = terms.IsMedia && terms.RaiseAfter == TimeSpan.Zero;
         Alarm = new(
             shown,
             [
                 (States.Faults, null),
-                (Limits.Faults, () => Incident.Limit.Acknowledged),
+                (WithRace(Limits.Faults), () => Incident.Limit.Acknowledged),
                 (new SilenceCause(shown, _silence), null),
-                (
-                    new ClassCause(
-                        shown,
-                        _classes,
-                        usual,
-                        Incident.Class,
-                        StartOfNamed,
-                        terms.IsMedia && terms.RaiseAfter == TimeSpan.Zero
-                    ),
-                    NamedAt
-                ),
-                (new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour, FalseAlarms), AcknowledgementOfClass),
+                (WithRace(new ClassCause(shown, _classes, usual, Incident.Class, StartOfNamed, isAtOnce)), NamedAt),
+                (WithRace(new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour, FalseAlarms)), AcknowledgementOfClass),
                 (Test, null),
             ],
             Incident,
@@ -76,6 +69,8 @@ internal sealed class AlarmSources
         {
             Acceptance.Begin(older, time, memory.IsJudged);
         }
+
+        ICauseSource WithRace(ICauseSource source) => RaceCause.Around(source, bearing, shown);
     }
 
     public DeviceAlarm Alarm { get; }

@@ -24,7 +24,7 @@ internal static class LimitCommand
 
         var field = devices[0].FieldNamed(string.Join(' ', command.Name));
         var limits = devices.ConvertAll(device => change(device.Of(field)));
-        if ((FixedRules.Missing(field, fields, "fields") ?? limits.Select(static limit => limit.Problem).Max()) is { } why)
+        if ((FixedRules.MissingForLimit(field, fields) ?? limits.Select(static limit => limit.Problem).Max()) is { } why)
         {
             return why;
         }

@@ -13,6 +13,7 @@ internal sealed class LimitWatch
     private readonly Dictionary<string, TimeSpan?> _withinSince = new(StringComparer.Ordinal);
     private Dictionary<string, double>? _unshown;
     private FieldLimit?[] _limits = [];
+    private (int Value, FieldLimit Limit)[] _ofWindows = [];
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
@@ -51,21 +52,48 @@ internal sealed class LimitWatch
 
     /// <summary>True if a sample lies beyond the limit of its field.</summary>
     public bool IsBrokenBy(int field, double sample) =>
-        field < _limits.Length && _limits[field] is { } limit && (sample > limit.Above || sample < limit.Below);
+        field < _limits.Length && _limits[field]?.IsBrokenBy(sample) == true;
 
     /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
     /// <param name="isBacklog">True for earlier samples. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
     public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now, bool isBacklog = false)
     {
-        if (field >= _limits.Length || _limits[field] is not { } limit)
+        if (field < _limits.Length && _limits[field] is { } limit)
         {
-            return;
+            Compare(limit, samples, now, isBacklog);
+        }
+    }
+
+    /// <summary>Compares the velocities of a window with their limits. Returns true if the next turn changes the cause.</summary>
+    public bool TakeWindow(float[] window, TimeSpan now, bool isBacklog)
+    {
+        foreach (var (value, limit) in _ofWindows)
+        {
+            Compare(limit, [window[value]], now, isBacklog);
         }
 
+        return _ofWindows.Length > 0 && Faults.IsChanged;
+    }
+
+    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>, or at once after a repair.</summary>
+    public void Tick(TimeSpan now, bool isRepaired = false)
+    {
+        foreach (var (field, since) in _withinSince)
+        {
+            if (now - since >= (isRepaired ? TimeSpan.Zero : _terms.ClearAfter))
+            {
+                _withinSince.Remove(field);
+                Faults.Clear(field);
+            }
+        }
+    }
+
+    private void Compare(FieldLimit limit, ReadOnlySpan<double> samples, TimeSpan now, bool isBacklog)
+    {
         foreach (var sample in samples)
         {
             var isOn = _withinSince.TryGetValue(limit.Field, out var since);
-            if (IsBrokenBy(field, sample))
+            if (limit.IsBrokenBy(sample))
             {
                 _withinSince[limit.Field] = null;
                 if (!isOn)
@@ -81,19 +109,6 @@ internal sealed class LimitWatch
             else if (isOn && !double.IsNaN(sample))
             {
                 _withinSince[limit.Field] = since ?? now;
-            }
-        }
-    }
-
-    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>, or at once after a repair.</summary>
-    public void Tick(TimeSpan now, bool isRepaired = false)
-    {
-        foreach (var (field, since) in _withinSince)
-        {
-            if (now - since >= (isRepaired ? TimeSpan.Zero : _terms.ClearAfter))
-            {
-                _withinSince.Remove(field);
-                Faults.Clear(field);
             }
         }
     }
@@ -124,10 +139,18 @@ internal sealed class LimitWatch
     private void Arrange()
     {
         _limits = [.. _terms.Fields.Select(Of).Select(static limit => limit.IsOff ? null : limit)];
-        Texts = _limits.OfType<FieldLimit>().Select(static limit => limit.Text).ToList() is [_, ..] texts ? texts : null;
+        _ofWindows =
+        [
+            .. from name in _terms.Velocities
+            let value = Array.IndexOf(_terms.Form.Values, name)
+            where value >= 0 && !Of(name).IsOff
+            select (value, Of(name)),
+        ];
+        var all = _limits.OfType<FieldLimit>().Concat(_ofWindows.Select(static one => one.Limit)).ToList();
+        Texts = all.Count > 0 ? all.ConvertAll(static limit => limit.Text) : null;
         foreach (var field in Faults.Fields)
         {
-            if (Array.Exists(_limits, limit => limit?.Field == field))
+            if (all.Exists(limit => limit.Field == field))
             {
                 _withinSince.TryAdd(field, null);
             }

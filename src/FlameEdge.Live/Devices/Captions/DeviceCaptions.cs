@@ -1,4 +1,6 @@
+using FlameEdge.Data.Vibration;
 using FlameEdge.Live.Settings;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Devices.Captions;
 
@@ -7,6 +9,7 @@ namespace FlameEdge.Live.Devices.Captions;
 internal sealed class DeviceCaptions(DatasetCaptions dataset, DeviceSettings? own)
 {
     private const string PerHour = " per hour";
+    private const string OfVelocity = $" {WindowSpec.Velocity}";
 
     // Other features, such as the kurtosis and the bands of a spectrum, do not have the field's unit.
     private static readonly string[] s_withUnit = ["", " mean", " std", " min", " max", " rms", " peakToPeak"];
@@ -44,6 +47,7 @@ internal sealed class DeviceCaptions(DatasetCaptions dataset, DeviceSettings? ow
     public string? UnitOf(string value) =>
         Split(value) switch
         {
+            _ when IsVelocity(value) => Velocity.Unit,
             (_, { Unit: { } unit }, var rest) when s_withUnit.Contains(rest) => unit,
             (_, { Unit: { } unit }, var rest)
                 when rest.StartsWith(PerHour, StringComparison.Ordinal) && s_withUnit.Contains(rest[PerHour.Length..]) => unit.EndsWith(
@@ -73,6 +77,11 @@ internal sealed class DeviceCaptions(DatasetCaptions dataset, DeviceSettings? ow
             is [_, ..] found
             ? found.ToDictionary(static one => one.Field, static one => one.Shown, StringComparer.Ordinal)
             : null;
+
+    private bool IsVelocity(string value) =>
+        value.EndsWith(OfVelocity, StringComparison.Ordinal)
+        && !dataset.Names.Contains(value)
+        && dataset.Names.Contains(value[..^OfVelocity.Length]);
 
     // A field's name may have spaces, and may begin with the name of another field.
     private (string Field, LiveField Shown, string Ending)? Split(string value) =>
