@@ -62,7 +62,8 @@ internal sealed class JobShowing(
                         Gateways = status.Versions?.FirstOrDefault(counted => counted.Name == one.Name)?.Gateways,
                     }
                 );
-                await PrintAsync(status with { Versions = [.. all.Where(one => version is null || one.Name == models[0].Version)] });
+                List<JobVersion> shown = [.. all.Where(one => version is null || one.Name == models[0].Version)];
+                await PrintAsync((version is null ? status : status.WithScoresOf(shown.FirstOrDefault())) with { Versions = shown });
             }
 
             var isOfStatus = models[0].Checkpoint == (job.Summary.RunCheckpoint ?? job.Summary.Checkpoint);

@@ -28,6 +28,12 @@ public sealed record JobStatus
     /// <summary><c>true</c> for a job that learns from live data. It has no rounds, whatever <see cref="Rounds"/> is.</summary>
     public bool? IsLive { get; init; }
 
+    /// <summary>
+    /// The version that the scores belong to. After a revert it is the current one, which has no scores by class. Missing while the run
+    /// has left no version.
+    /// </summary>
+    public string? ScoredVersion { get; init; }
+
     /// <summary>Accuracy after the last completed round, from 0 to 1.</summary>
     public double? Accuracy { get; init; }
 
@@ -116,6 +122,25 @@ public sealed record JobStatus
 
     /// <summary>A warning that the standby has no copy of the last request, so it would be lost if the controller failed.</summary>
     public string? Warning { get; init; }
+
+    /// <summary>This status with the scores of a version, or with none. What only the last run has measured is left out.</summary>
+    internal JobStatus WithScoresOf(JobVersion? version) =>
+        version is not null && version.Name == ScoredVersion
+            ? this
+            : this with
+            {
+                ScoredVersion = version?.Name,
+                Accuracy = version?.Accuracy,
+                EvaluationRows = version?.EvaluationRows,
+                Numbers = version?.Numbers,
+                Loss = version?.Loss,
+                Matrix = null,
+                Metrics = null,
+                Importance = null,
+                FormerAccuracy = null,
+                FormerNumbers = null,
+                IsFormerOfOtherRows = null,
+            };
 }
 
 /// <summary>A worker that is not working at present.</summary>

@@ -291,6 +291,7 @@ public sealed class FleetJsonTests
                     Round = 1,
                     Rounds = 5,
                     IsLive = true,
+                    ScoredVersion = "j@12345678",
                     Accuracy = 0.5,
                     EvaluationRows = 4,
                     Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]),
@@ -328,7 +329,8 @@ public sealed class FleetJsonTests
                     Refusal = "no",
                     Warning = "alone",
                 },
-                """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5"""
+                """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true"""
+                    + ""","scoredVersion":"j@12345678","accuracy":0.5"""
                     + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
                     + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
                     + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""

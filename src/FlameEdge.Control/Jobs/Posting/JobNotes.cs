@@ -52,7 +52,8 @@ internal static class JobNotes
             Request = record.Request,
             Withdrawn = RequestMemory.Withdrawn(record),
         };
-        return RunNotes.AddTo(VersionNotes.AddTo(status, record, life.Progress.Gateways), life);
+        status = RunNotes.AddTo(VersionNotes.AddTo(status, record, life.Progress.Gateways), life);
+        return life.IsOver ? VersionNotes.WithScoredVersion(status, record) : status;
     }
 
     public static JobSummary Summary(JobLife life)

@@ -78,6 +78,29 @@ internal static class VersionNotes
             };
     }
 
+    /// <summary>Names the version of an ended run. If that run was taken back, the status gets the current version's scores.</summary>
+    public static JobStatus WithScoredVersion(JobStatus status, JobRecord record)
+    {
+        if (record.Results is not [var first, ..])
+        {
+            return status;
+        }
+
+        var own = first.Versions.Find(version => version.Serial == record.Serial);
+        var isTakenBack = own is null ? first.Run.IsPassedOver : own.State == VersionState.Withdrawn;
+        return isTakenBack
+            ? status.WithScoresOf(
+                record
+                    .Results.Where(result => result == first || first.Overlaps(result))
+                    .SelectMany(result => VersionsOf(record, result))
+                    .FirstOrDefault(static version => version.State == VersionState.Current)
+            )
+            : status with
+            {
+                ScoredVersion = own?.NameIn(record.Job),
+            };
+    }
+
     // The results of a former graph give no model once a later one has any.
     private static List<ListedResult> ResultsOf(JobRecord record)
     {

@@ -54,6 +54,24 @@ public sealed class VersionTests
         Assert.Equal("16 Current, 15 Withdrawn, 14 Withdrawn, 13 Withdrawn, 11 Accepted", _job.Versions);
     }
 
+    [Fact]
+    public void The_scores_of_a_job_are_those_of_the_version_that_it_names_also_after_a_revert()
+    {
+        foreach (var (run, accuracy) in new[] { (1, 0.7), (2, 0.8) })
+        {
+            _job.Send(ScriptedFleet.Job());
+            Assert.Null(_job.Status.ScoredVersion);
+            _job.Complete(run, accuracy);
+            _job.Make(10 + run);
+        }
+
+        Assert.Equal((Name(12), 0.8), (_job.Status.ScoredVersion, _job.Status.Accuracy));
+        _job.Send(Revert);
+        Assert.Equal((Name(11), 0.7, null), (_job.Status.ScoredVersion, _job.Status.Accuracy, _job.Status.FormerAccuracy));
+        _job.Send("""{"state":"withdrawn","version":"0000000b"}""");
+        Assert.Equal((null, null), (_job.Status.ScoredVersion, _job.Status.Accuracy));
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
