@@ -275,6 +275,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
                 _last.TryGetValue(notice.Topic, out var known)
                 && known.Json.Span.SequenceEqual(notice.Json.Span)
                 && known.Signature == notice.Signature
+                && known.IsInDoubt == notice.IsInDoubt
             )
             {
                 return false;

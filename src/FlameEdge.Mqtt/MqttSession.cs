@@ -44,6 +44,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     private readonly SessionObstacles _obstacles;
     private readonly MqttLiveBoard _live;
     private readonly NoticeSigner _signer;
+    private readonly RetainedReview? _review;
     private PeerNode? _direct;
     private ulong _messageCount;
     private long _noteCount;
@@ -125,6 +126,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         _live = new MqttLiveBoard(this);
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
         _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes);
+        _review = options.IsVisit ? StartReview() : null;
     }
 
     /// <summary>The name of the agent.</summary>
@@ -309,6 +311,10 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         _signer.Dispose();
     }
 
+    /// <summary>Completes at a tool's next reconnect. It never completes for an agent or a controller.</summary>
+    internal Task UntilReconnectedAsync(CancellationToken cancellationToken) =>
+        _review?.UntilReconnectedAsync(cancellationToken) ?? Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
+
     /// <summary>Returns the next message id. All channels use one counter, because they share their worker's incarnation.</summary>
     internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
@@ -392,6 +398,18 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
     private Task<bool> TryRetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) =>
         Control.TryPublishAsync(topic, payload, retain: true, cancellationToken);
 
+    private RetainedReview StartReview()
+    {
+        _router.Facts = new(Agent, SessionId, _router.Show);
+        var review = new RetainedReview(_router.Facts, Control.Reads.ReadAsync, token => Control.RenewAsync([_aliveTopic], token), _time)
+        {
+            MayJudge = !_options.IsCluster,
+            IsConnected = () => IsConnected,
+        };
+        _tasks.Add(review.RunAsync);
+        return review;
+    }
+
     private void StartRenewal()
     {
         if (Connects.Credentials.Renewed is { } files)
@@ -411,6 +429,9 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     private void OnControlConnecting()
     {
+        // A broker ends a silent connection after one and a half times the keep-alive. A cluster's node may die with the last wills.
+        _review?.Connecting();
+        _router.Facts?.Begin(Control.Newest?.Number ?? 0, wasAwayLong: !_options.IsCluster && Control.Lasted >= 2 * _options.KeepAlive);
         foreach (var channel in _channels.All)
         {
             channel.Connecting();
@@ -419,6 +440,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     private void OnControlConnected()
     {
+        _review?.Connected();
         _refresh.Connected();
         _deletions.Connected();
         Array.ForEach(_channels.All, static channel => channel.AskPeers());

@@ -260,10 +260,14 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
 
     /// <summary>
-    /// Streams the messages of several topics, for the web page. Also finds retained messages on brokers that send none for wildcards.
+    /// Streams the messages of several topics and the controller's configuration, for the web page. Also finds retained messages on brokers
+    /// that send none for wildcards.
     /// </summary>
     internal IAsyncEnumerable<Bulletin> WatchNoticesAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
-        StreamAsync((session, token) => session.WatchAsync(topics, token), cancellationToken);
+        StreamAsync(
+            (session, token) => session.WatchAsync([.. topics, BulletinTopic.OfFleet(session.Controller, BulletinKind.Config)], token),
+            cancellationToken
+        );
 
     /// <summary>Reads a brief history, hourly figures, or a history that ends in the past, for the web page.</summary>
     internal IAsyncEnumerable<LiveWindow> ReadHistoryAsync(

@@ -7,7 +7,7 @@ namespace FlameEdge;
 /// <param name="Agent">The agent that runs the worker; null if it has no agent.</param>
 /// <param name="Condition">
 /// The worker's condition in one word: <c>starting</c>, <c>running</c>, <c>waiting</c>, <c>paused</c>, <c>done</c>, <c>failed</c>,
-/// <c>refused</c>, <c>lost</c> or <c>unplaced</c>.
+/// <c>refused</c>, <c>lost</c> or <c>unplaced</c>. After the client's reconnect it is <c>unknown</c> until its agent has reported.
 /// </param>
 public sealed record JobWorker(string Name, string? Agent, string Condition)
 {

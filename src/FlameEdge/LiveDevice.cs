@@ -1,4 +1,5 @@
 using FlameEdge.Live;
+using FlameEdge.Operating;
 using FlameEdge.Watching;
 
 namespace FlameEdge;
@@ -33,6 +34,11 @@ public sealed record LiveDevice
     /// <summary>True while the device's agent is lost. The other values are then out of date.</summary>
     public bool IsLost { get; init; }
 
+    /// <summary>
+    /// True after the client's reconnect, until the device's agent has reported or counts as lost. The other values may be out of date.
+    /// </summary>
+    public bool IsInDoubt { get; init; }
+
     /// <summary>True while the device sends data without an alarm and its agent is still learning its usual values.</summary>
     /// <remarks><see cref="LiveState.LearningUntil"/> has the expected end.</remarks>
     public bool IsLearning { get; init; }
@@ -56,6 +62,7 @@ public sealed record LiveDevice
             Question = device.Question?.Value,
             Refusal = device.Refusal?.Value,
             IsLost = device.IsLost,
+            IsInDoubt = device.AgentState == SenderState.Unknown,
             IsLearning = device.IsLearning,
             IsGone = device.Condition == DeviceCondition.Gone,
         };

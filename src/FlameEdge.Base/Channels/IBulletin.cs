@@ -40,6 +40,9 @@ public sealed record Bulletin(BulletinTopic Topic, ReadOnlyMemory<byte> Json)
     /// </summary>
     public NoticeSignature? Signature { get; init; }
 
+    /// <summary>True for a heartbeat from before a reconnect, whose sender has not reported since.</summary>
+    internal bool IsInDoubt { get; init; }
+
     /// <summary>The message as the broker has it, with its signature. The transport keeps that only for a configuration.</summary>
     internal ReadOnlyMemory<byte> Message
     {

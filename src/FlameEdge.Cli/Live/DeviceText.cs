@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
+using FlameEdge.Operating;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
@@ -42,7 +43,7 @@ internal sealed class DeviceText(TimeProvider time)
         {
             DeviceCondition.Alarm when device.State?.Value.Acknowledged is not null => $"acknowledged: {PlainText.Of(device.Text)}",
             DeviceCondition.Alarm => PlainText.Of(device.Text),
-            DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
+            DeviceCondition.Unknown => $"{device.Id.Agent} {(device.IsLost ? "is lost" : SenderStates.IsUnknown)}",
             DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
             _ when device.State?.Value.Incident is { IsResting: true } incident => PlainText.Of(incident.Headline),
             _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),

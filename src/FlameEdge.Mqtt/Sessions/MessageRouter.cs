@@ -34,11 +34,15 @@ internal sealed class MessageRouter(
     /// <summary>True if the broker is a site's, which a bridge connects to the fleet's broker.</summary>
     public bool IsBridged => _isBridged;
 
+    /// <summary>Notes what a tool's readers hold; null for an agent or a controller.</summary>
+    public HeldFacts? Facts { get; set; }
+
     /// <summary>Routes one message. It runs for every message, so it must be quick.</summary>
     public void Take(MqttApplicationMessage message)
     {
         own.Take(message);
-        switch (topics.Read(message.Topic))
+        var topic = topics.Read(message.Topic);
+        switch (topic)
         {
             case DataTopic data:
                 TakePacket(data, message.Payload);
@@ -54,11 +58,29 @@ internal sealed class MessageRouter(
             case AliveTopic alive:
                 TakeSign(alive, message);
                 break;
-            case NoticeTopic notice:
-                board.Deliver(notice.Topic, message.Payload.ToArray());
+            case NoticeTopic or LiveDataTopic:
+                Pass(topic, message);
                 break;
             case RepeatTopic request when request.Agent == agent:
                 board.Requests.Take();
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// <summary>Passes a heartbeat, a notice or a message about live data to its readers.</summary>
+    /// <param name="isInDoubt">See <see cref="Bulletin.IsInDoubt"/>.</param>
+    public void Show(ReceivedTopic topic, MqttApplicationMessage message, bool isInDoubt)
+    {
+        switch (topic)
+        {
+            case AliveTopic alive:
+                var sign = new Bulletin(BulletinTopic.OfFleet(alive.Agent, BulletinKind.Alive), message.Payload.ToArray());
+                board.Deliver(sign with { IsInDoubt = isInDoubt });
+                break;
+            case NoticeTopic notice:
+                board.Deliver(notice.Topic, message.Payload.ToArray());
                 break;
             case LiveDataTopic data:
                 live.Take(data.Topic, message);
@@ -95,6 +117,18 @@ internal sealed class MessageRouter(
         }
     }
 
+    private void Pass(ReceivedTopic topic, MqttApplicationMessage message)
+    {
+        if (Facts is { } facts)
+        {
+            facts.Take(topic, message);
+        }
+        else
+        {
+            Show(topic, message, isInDoubt: false);
+        }
+    }
+
     private void TakeNote(HereTopic here, MqttApplicationMessage message)
     {
         var json = message.Payload.ToArray();
@@ -127,7 +161,7 @@ internal sealed class MessageRouter(
             former.Echo(isRetained: message.Retain);
         }
 
-        board.Deliver(new Bulletin(BulletinTopic.OfFleet(alive.Agent, BulletinKind.Alive), note));
+        Pass(alive, message);
         if (sign is not null)
         {
             TakeSign(alive.Agent, sign);

@@ -24,15 +24,18 @@ internal sealed record AgentReading(AgentBirth Birth, AgentState? State, AliveNo
     /// <summary>True if the controller gives the agent no work.</summary>
     public bool IsDrained { get; init; }
 
-    public bool IsUp => !IsSilent && Alive is { State: AliveNote.Online };
+    /// <summary>True if the agent has not reported since this program's reconnect.</summary>
+    public bool IsInDoubt { get; init; }
 
-    /// <summary>The state that the agent reports while it is connected, otherwise "disconnected" or "lost".</summary>
+    public bool IsUp => !IsSilent && !IsInDoubt && Alive is { State: AliveNote.Online };
+
+    /// <summary>The state that the agent reports while it is connected, otherwise "unknown", "disconnected" or "lost".</summary>
     public string Condition =>
-        !IsUp
-            ? State?.State == AgentCondition.Disconnected
-                ? "disconnected"
+        IsInDoubt && !IsSilent ? "unknown"
+        : !IsUp
+            ? State?.State == AgentCondition.Disconnected ? "disconnected"
                 : "lost"
-            : (State?.State ?? AgentCondition.Init).ToString().ToLowerInvariant();
+        : (State?.State ?? AgentCondition.Init).ToString().ToLowerInvariant();
 }
 
 /// <summary>Reads the fleet at the broker, or builds a hypothetical fleet from firmware profiles.</summary>
@@ -92,7 +95,10 @@ internal static class FleetReading
                         ? reported
                         : null,
                     Find(birth, BulletinKind.Alive) is { } alive ? PresenceJson.ReadAlive(alive.Json.Span) : null
-                )),
+                )
+                {
+                    IsInDoubt = Find(birth, BulletinKind.Alive)?.IsInDoubt == true,
+                }),
         ];
 
         Bulletin? Find(AgentBirth birth, BulletinKind kind) =>

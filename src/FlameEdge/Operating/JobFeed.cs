@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
-using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Topology;
 
@@ -10,7 +9,7 @@ namespace FlameEdge.Operating;
 internal sealed class JobFeed(OperatorSession session)
 {
     private readonly Dictionary<JobId, (JobStatus Status, Bulletin Notice)> _jobs = [];
-    private readonly HashSet<string> _lost = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SenderState> _controllers = new(StringComparer.Ordinal);
 
     /// <summary>Streams the existing jobs, then each change, until cancelled. Call it only once.</summary>
     public async IAsyncEnumerable<IReadOnlyCollection<FleetJob>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
@@ -48,19 +47,20 @@ internal sealed class JobFeed(OperatorSession session)
         return [Of(status, notice)];
     }
 
-    private IReadOnlyCollection<FleetJob> TakeSign(Bulletin notice)
-    {
-        if (notice.Topic.Agent is not { Value: var sender })
-        {
-            return [];
-        }
-
-        var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
-            ? _lost.Add(sender)
-            : _lost.Remove(sender);
-        return isChanged ? [.. _jobs.Values.Where(job => job.Status.Controller == sender).Select(job => Of(job.Status, job.Notice))] : [];
-    }
+    private IReadOnlyCollection<FleetJob> TakeSign(Bulletin notice) =>
+        _controllers.Take(notice)
+            ? [.. _jobs.Values.Where(job => job.Status.Controller == notice.Topic.Agent?.Value).Select(job => Of(job.Status, job.Notice))]
+            : [];
 
     private FleetJob Of(JobStatus status, Bulletin notice) =>
-        JobList.Of(status, notice, _lost.Contains(status.Controller) ? JobList.IsLost : null);
+        JobList.Of(
+            status,
+            notice,
+            _controllers.GetValueOrDefault(status.Controller) switch
+            {
+                SenderState.Lost => JobList.IsLost,
+                SenderState.Unknown => SenderStates.IsUnknown,
+                _ => null,
+            }
+        );
 }

@@ -9,13 +9,13 @@ internal static class JobWorkers
 {
     /// <summary>Lists all workers: first those that agents report, ordered by name, then the missing ones.</summary>
     /// <param name="agents">The states that agents report.</param>
-    /// <param name="lost">The names of the lost agents.</param>
-    public static IReadOnlyList<JobWorker> Of(JobStatus status, IEnumerable<AgentState> agents, IReadOnlySet<string> lost)
+    /// <param name="stateOf">Returns whether an agent is connected.</param>
+    public static IReadOnlyList<JobWorker> Of(JobStatus status, IEnumerable<AgentState> agents, Func<string, SenderState> stateOf)
     {
         List<JobWorker> reported =
         [
             .. agents
-                .SelectMany(agent => Of(status, agent, lost.Contains(agent.Agent)))
+                .SelectMany(agent => Of(status, agent, stateOf(agent.Agent)))
                 .OrderBy(static worker => worker.Name, StringComparer.Ordinal),
         ];
         var names = reported.Select(static worker => worker.Name).ToHashSet(StringComparer.Ordinal);
@@ -48,17 +48,22 @@ internal static class JobWorkers
             .Values.Where(static notice => notice.Topic.Kind == BulletinKind.State)
             .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState))
             .OfType<AgentState>();
-        return Of(status, states, FleetReading.Lost(notices.Values).Concat(session.Lost).ToHashSet(StringComparer.Ordinal));
+        var lost = FleetReading.Lost(notices.Values).Concat(session.Lost).ToHashSet(StringComparer.Ordinal);
+        return Of(status, states, agent => lost.Contains(agent) ? SenderState.Lost : SenderState.Online);
     }
 
     /// <summary>Lists the workers that one agent reports.</summary>
-    public static IEnumerable<JobWorker> Of(JobStatus status, AgentState agent, bool isLost) =>
+    public static IEnumerable<JobWorker> Of(JobStatus status, AgentState agent, SenderState state) =>
         from work in agent.Work
         where
             work.Job == status.Job
             && work.Generation == status.Generation
             && status.Missing?.Any(worker => worker.Worker == work.Worker && IsAway(worker)) != true
-        select new JobWorker(work.Worker, agent.Agent, isLost && IsUnderWay(work.Phase) ? "lost" : work.Phase.ToString().ToLowerInvariant())
+        select new JobWorker(
+            work.Worker,
+            agent.Agent,
+            (state != SenderState.Online && IsUnderWay(work.Phase) ? $"{state}" : $"{work.Phase}").ToLowerInvariant()
+        )
         {
             Attempt = work.Attempt,
             Round = work.Round,

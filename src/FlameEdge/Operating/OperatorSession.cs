@@ -136,7 +136,11 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     /// <summary>Merges the messages of several topics into one stream.</summary>
     public IAsyncEnumerable<Bulletin> WatchAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
-        new RetainedWatch(session.Bulletin, Self, Controller, Time).RunAsync(topics, static () => { }, cancellationToken);
+        new RetainedWatch(session.Bulletin, Self, Controller, Time) { UntilReconnectedAsync = session.UntilReconnectedAsync }.RunAsync(
+            topics,
+            static () => { },
+            cancellationToken
+        );
 
     /// <summary>The status that the controller reports for a job; null if it reports none.</summary>
     public async Task<JobStatus?> StatusAsync(JobId job, CancellationToken cancellationToken) =>

@@ -14,6 +14,7 @@ internal sealed class ProblemReading
     private readonly ControllerBirth? _birth;
     private readonly AliveNote? _alive;
     private readonly string? _listFault;
+    private readonly bool _isInDoubt;
 
     /// <param name="notices">The retained messages of <see cref="TopicsOf"/>.</param>
     /// <param name="controller">The controller that should be in charge.</param>
@@ -23,6 +24,7 @@ internal sealed class ProblemReading
         _name = controller.Value;
         _birth = FleetJson.Read(JsonOf(BulletinKind.Birth), FleetJson.Default.ControllerBirth);
         _alive = PresenceJson.ReadAlive(JsonOf(BulletinKind.Alive));
+        _isInDoubt = notices.GetValueOrDefault(BulletinTopic.OfFleet(controller, BulletinKind.Alive))?.IsInDoubt == true;
         if (notices.GetValueOrDefault(ProblemList.Topic) is { Json.IsEmpty: false } notice)
         {
             var list = FleetJson.Read(notice.Json.Span, FleetJson.Default.ProblemList);
@@ -83,19 +85,20 @@ internal sealed class ProblemReading
     }
 
     /// <summary>The problems, with a dead controller.</summary>
-    /// <param name="isAnswering">False if the controller has not answered a question.</param>
-    public ProblemReport Report(bool isAnswering = true)
+    /// <param name="isAnswering">Whether the controller has answered a question; null if it was not asked.</param>
+    public ProblemReport Report(bool? isAnswering = null)
     {
         var fault =
             IsLost ? "is not connected; start it again, and check its log"
             : _birth is { Standby: true } ? "is only a standby, and has not taken over; its log has the reason"
-            : isAnswering ? null
+            : isAnswering != false ? null
             : "does not answer; check that it runs, and its log";
         var list = HasOwnList || (fault is not null && List?.Controller == _name) ? List : null;
         var count = Math.Max(list?.Count ?? 0, list?.Problems.Count ?? 0);
         if (fault is null)
         {
-            return new(list?.Problems ?? [], count, list is null ? WhyUnseen() : null);
+            var unknown = _isInDoubt && isAnswering is null ? $"'{_name}' {SenderStates.IsUnknown}, so the list may be out of date" : null;
+            return new(list?.Problems ?? [], count, unknown ?? (list is null ? WhyUnseen() : null));
         }
 
         var dead = new FleetProblem

@@ -28,6 +28,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private readonly Channel<BulletinTopic> _names = Queues.DropNewest<BulletinTopic>(MaxNames, "notices");
     private volatile bool _isAnswered;
 
+    /// <summary>Waits for the next reconnect, after which the watch asks for the names again; null to ask only at the start.</summary>
+    public Func<CancellationToken, Task>? UntilReconnectedAsync { get; init; }
+
     /// <summary>How long the broker took to answer. After this time it has started to send the retained messages.</summary>
     public TimeSpan RoundTrip { get; private set; }
 
@@ -101,12 +104,35 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         }
 
         tasks.Add(token => AskAsync(open.Count > 0, onActivity, token));
+        if (open.Count > 0 && UntilReconnectedAsync is { } untilReconnected)
+        {
+            tasks.Add(token => AskAgainAsync(untilReconnected, token));
+        }
+
         return open;
+    }
+
+    // RabbitMQ ends the connection over a question that it forbids, so only a watch that has had an answer asks again.
+    private async Task AskAgainAsync(Func<CancellationToken, Task> untilReconnected, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await untilReconnected(cancellationToken);
+            if (HasListing)
+            {
+                await AskAsync(hasQuestion: true, static () => { }, cancellationToken);
+            }
+        }
     }
 
     private bool IsNews(Bulletin notice)
     {
-        if (notice.Topic.IsRetained && _last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span))
+        if (
+            notice.Topic.IsRetained
+            && _last.TryGetValue(notice.Topic, out var known)
+            && known.Json.Span.SequenceEqual(notice.Json.Span)
+            && known.IsInDoubt == notice.IsInDoubt
+        )
         {
             return false;
         }

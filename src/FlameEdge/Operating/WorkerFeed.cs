@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
-using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Topology;
@@ -11,7 +10,7 @@ namespace FlameEdge.Operating;
 internal sealed class WorkerFeed(OperatorSession session, JobId job)
 {
     private readonly Dictionary<string, AgentState> _agents = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _lost = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SenderState> _senders = new(StringComparer.Ordinal);
     private readonly Dictionary<string, JobWorker> _workers = new(StringComparer.Ordinal);
     private JobStatus? _status;
 
@@ -39,10 +38,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
         var agent = notice.Topic.Agent?.Value ?? string.Empty;
         if (notice.Topic.Kind == BulletinKind.Alive)
         {
-            var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
-                ? _lost.Add(agent)
-                : _lost.Remove(agent);
-            return isChanged && _agents.ContainsKey(agent) ? Compare() : [];
+            return _senders.Take(notice) && _agents.ContainsKey(agent) ? Compare() : [];
         }
 
         var before = _agents.GetValueOrDefault(agent);
@@ -66,7 +62,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
             && before is not null
             && _agents.TryGetValue(agent, out var now)
             && now.Work.Select(static work => work.Worker).SequenceEqual(before.Work.Select(static work => work.Worker))
-            ? Changed(JobWorkers.Of(status, now, _lost.Contains(agent)))
+            ? Changed(JobWorkers.Of(status, now, _senders.GetValueOrDefault(agent)))
             : Compare();
     }
 
@@ -77,7 +73,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
 
     private List<JobWorker> Compare()
     {
-        var all = _status is null ? [] : JobWorkers.Of(_status, _agents.Values, _lost);
+        var all = _status is null ? [] : JobWorkers.Of(_status, _agents.Values, _senders.GetValueOrDefault);
         var names = all.Select(static worker => worker.Name).ToHashSet(StringComparer.Ordinal);
         var gone = _workers.Values.Where(worker => !names.Contains(worker.Name)).ToList();
         gone.ForEach(worker => _workers.Remove(worker.Name));

@@ -6,7 +6,7 @@ internal enum DeviceCondition
     /// <summary>There is an alarm.</summary>
     Alarm,
 
-    /// <summary>The device's agent is lost.</summary>
+    /// <summary>The device's agent is lost, or has not reported since a reconnect.</summary>
     Unknown,
 
     /// <summary>The device sends no values.</summary>

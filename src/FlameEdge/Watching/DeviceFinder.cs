@@ -24,9 +24,9 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
 
     private readonly Lock _gate = new();
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
-    private readonly Queue<string> _unread = new();
     private readonly Wakeup _added = new();
     private readonly TaskCompletionSource _found = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Queue<string> _unread = new();
 
     /// <summary>Limits the search to this agent; null for all agents.</summary>
     public AgentId? Only { get; init; }
@@ -57,7 +57,21 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     public Task RunAsync(CancellationToken cancellationToken)
     {
         IsNeeded = true;
-        return TaskGroup.RunAsync(cancellationToken, WatchListsAsync, ReadAllAsync);
+        return TaskGroup.RunAsync(cancellationToken, WatchListsAsync, ReadAllAsync, ReadAgainAsync);
+    }
+
+    // An alarm or a device that has appeared during a break does not come by itself.
+    private async Task ReadAgainAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await session.UntilReconnectedAsync(cancellationToken);
+            lock (_gate)
+            {
+                _unread = new(_known);
+                _added.Send();
+            }
+        }
     }
 
     private async Task WatchListsAsync(CancellationToken cancellationToken)

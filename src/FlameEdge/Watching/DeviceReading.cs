@@ -1,4 +1,5 @@
 using FlameEdge.Live;
+using FlameEdge.Operating;
 
 namespace FlameEdge.Watching;
 
@@ -22,8 +23,10 @@ internal sealed record DeviceReading(DeviceId Id)
     /// <summary>The last request that the agent has refused. Null if there is none, or if a later one has taken effect.</summary>
     public Posted<LiveRefusal>? Refusal { get; init; }
 
-    /// <summary>True while the agent is lost, so the device's current state is unknown.</summary>
-    public bool IsLost { get; init; }
+    /// <summary>Whether the agent is connected. Unless it is online, the device's current state is unknown.</summary>
+    public SenderState AgentState { get; init; }
+
+    public bool IsLost => AgentState == SenderState.Lost;
 
     /// <summary>The device's own name, which may be any text.</summary>
     public string Name => State?.Value.Device ?? Id.Device;
@@ -33,7 +36,7 @@ internal sealed record DeviceReading(DeviceId Id)
         this switch
         {
             { State: null, Alarm: null, Question: null } => DeviceCondition.Gone,
-            { IsLost: true } => DeviceCondition.Unknown,
+            { AgentState: not SenderState.Online } => DeviceCondition.Unknown,
             { Alarm: not null } or { State.Value.Alarm: true } => DeviceCondition.Alarm,
             { State.Value.Paused: not null } => DeviceCondition.Paused,
             { State.Value.Silent: true } => DeviceCondition.Silent,

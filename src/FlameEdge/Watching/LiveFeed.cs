@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
-using FlameEdge.Channels.Presence;
+using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
@@ -99,10 +99,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         item switch
         {
             { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) ? Take(message) : [],
-            { Sign: { Topic.Agent: { } agent } sign } => _picture.Take(
-                agent,
-                PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }
-            ),
+            { Sign: { Topic.Agent: { } agent } sign } => _picture.Take(agent, SenderStates.Of(sign)),
             _ => [],
         };
 

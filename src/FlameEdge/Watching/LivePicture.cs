@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Live.Journal;
+using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Watching;
@@ -9,7 +10,7 @@ namespace FlameEdge.Watching;
 internal sealed class LivePicture
 {
     private readonly Dictionary<DeviceId, DeviceReading> _devices = [];
-    private readonly HashSet<AgentId> _lost = [];
+    private readonly Dictionary<AgentId, SenderState> _away = [];
 
     /// <summary>All devices that are watched.</summary>
     public IReadOnlyCollection<DeviceReading> Devices => _devices.Values;
@@ -19,7 +20,7 @@ internal sealed class LivePicture
     {
         var id = DeviceId.Of(message.Topic);
         var known = _devices.GetValueOrDefault(id);
-        var device = known ?? new(id) { IsLost = _lost.Contains(id.Agent) };
+        var device = known ?? new(id) { AgentState = _away.GetValueOrDefault(id.Agent) };
         device = message.Topic.Kind switch
         {
             // An alarm that the state has ended stays ended.
@@ -70,17 +71,23 @@ internal sealed class LivePicture
         return device;
     }
 
-    /// <summary>Records whether an agent is lost. Returns the devices that change.</summary>
-    public IReadOnlyList<DeviceReading> Take(AgentId agent, bool isLost)
+    /// <summary>Records whether an agent is connected. Returns the devices that change.</summary>
+    public IReadOnlyList<DeviceReading> Take(AgentId agent, SenderState state)
     {
-        if (!(isLost ? _lost.Add(agent) : _lost.Remove(agent)))
+        _away.Remove(agent, out var before);
+        if (state != SenderState.Online)
+        {
+            _away[agent] = state;
+        }
+
+        if (state == before)
         {
             return [];
         }
 
         List<DeviceReading> changed =
         [
-            .. _devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { IsLost = isLost }),
+            .. _devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { AgentState = state }),
         ];
         changed.ForEach(device => _devices[device.Id] = device);
         return changed;

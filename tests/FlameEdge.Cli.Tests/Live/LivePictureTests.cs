@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
+using FlameEdge.Operating;
 using FlameEdge.Watching;
 using static FlameEdge.Cli.Tests.Live.Devices;
 
@@ -18,12 +19,12 @@ public class LivePictureTests
         _picture.Take(StateOf("press-1", text: "silent for 30 s"));
         _picture.Take(StateOf("press-1", agent: "line-2"));
 
-        Assert.Equal(DeviceCondition.Unknown, Assert.Single(_picture.Take(new("line-1"), isLost: true)).Condition);
-        Assert.Empty(_picture.Take(new("line-1"), isLost: true));
+        Assert.Equal(DeviceCondition.Unknown, Assert.Single(_picture.Take(new("line-1"), SenderState.Lost)).Condition);
+        Assert.Empty(_picture.Take(new("line-1"), SenderState.Lost));
         Assert.Equal(DeviceCondition.Unknown, _picture.Take(StateOf("press-2"))?.Condition);
         Assert.Equal(
             [DeviceCondition.Alarm, DeviceCondition.Ok],
-            _picture.Take(new("line-1"), isLost: false).Select(device => device.Condition)
+            _picture.Take(new("line-1"), SenderState.Online).Select(device => device.Condition)
         );
     }
 
