@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Operating;
 using FlameEdge.View.Serving;
 using Microsoft.Extensions.Hosting;
@@ -20,6 +21,7 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     ];
 
     private readonly ConcurrentDictionary<string, AgentNotices> _senders = new(StringComparer.Ordinal);
+    private HashSet<string> _drained = [];
     private long _version;
 
     /// <summary>A counter that increases with each change.</summary>
@@ -35,17 +37,44 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     {
         await foreach (var notice in client.WatchNoticesAsync(s_topics, cancellationToken))
         {
-            if (notice.Topic.Agent is { } sender)
+            if (notice.Topic.Kind == BulletinKind.Config)
             {
-                Take(sender.Value, notice);
+                TakeDrained([.. FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig)?.Draining ?? []]);
+            }
+            else if (
+                notice.Topic.Kind == BulletinKind.Event
+                && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } page
+            )
+            {
+                TakeListing(page);
+            }
+            else if (notice.Topic.Agent is { } sender)
+            {
+                Change(sender.Value, known => known.With(notice, time.GetUtcNow()));
             }
         }
     }
 
-    private void Take(string name, Bulletin notice)
+    private void TakeListing(FleetListing page)
+    {
+        TakeDrained([.. _drained.Except(page.Agents), .. page.Drained ?? []]);
+        foreach (var name in page.Lost?.OfType<string>().Where(_senders.ContainsKey) ?? [])
+        {
+            Change(name, static known => known.IsListedAsLost ? known : known with { IsListedAsLost = true });
+        }
+    }
+
+    private void TakeDrained(HashSet<string> drained)
+    {
+        var changed = drained.Union(_drained).Except(drained.Intersect(_drained)).OfType<string>().Where(_senders.ContainsKey).ToList();
+        _drained = [.. drained.Take(MaxAgents)];
+        changed.ForEach(name => Change(name, known => known with { IsDrained = drained.Contains(name) }));
+    }
+
+    private void Change(string name, Func<AgentNotices, AgentNotices> change)
     {
         var known = _senders.GetValueOrDefault(name);
-        var changed = (known ?? new(name)).With(notice, time.GetUtcNow());
+        var changed = change(known ?? new(name) { IsDrained = _drained.Contains(name) });
         if (ReferenceEquals(changed, known) || (known is null && _senders.Count >= MaxAgents))
         {
             return;

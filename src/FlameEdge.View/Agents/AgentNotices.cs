@@ -20,6 +20,15 @@ internal sealed record AgentNotices(string Name)
 
     public AliveNote? Alive { get; init; }
 
+    /// <summary>True if it has not reported since this program's reconnect.</summary>
+    public bool IsInDoubt { get; init; }
+
+    /// <summary>True if the controller has listed it as lost, and no alive message has come since.</summary>
+    public bool IsListedAsLost { get; init; }
+
+    /// <summary>True if the controller gives it no work.</summary>
+    public bool IsDrained { get; init; }
+
     /// <summary>The last lines that came as events, the oldest first.</summary>
     public IReadOnlyList<LogRow> Events { get; init; } = [];
 
@@ -39,7 +48,7 @@ internal sealed record AgentNotices(string Name)
             {
                 State = FleetJson.Read(json, FleetJson.Default.AgentState) is { } state && state.Agent == Name ? state : null,
             },
-            BulletinKind.Alive => this with { Alive = PresenceJson.ReadAlive(json) },
+            BulletinKind.Alive => this with { Alive = PresenceJson.ReadAlive(json), IsInDoubt = notice.IsInDoubt, IsListedAsLost = false },
             _ => LineOf(notice, now) is { } line ? this with { Events = [.. Events.TakeLast(MaxLines - 1), line] } : this,
         };
     }

@@ -10,6 +10,8 @@ internal sealed record AgentRow(string Name, string Condition)
 {
     public string? Reason { get; init; }
 
+    public bool IsDrained { get; init; }
+
     public string? Version { get; init; }
 
     public HardwareFacts? Hardware { get; init; }
@@ -43,17 +45,23 @@ internal sealed record AgentRow(string Name, string Condition)
         }
 
         var state = agent.State;
-        return new(agent.Name, new AgentReading(birth, state, agent.Alive).Condition)
+
+        // An agent's messages arrive one by one, so a missing alive message does not show that it is lost.
+        var isInDoubt = agent.IsInDoubt || agent.Alive is null;
+        var reading = new AgentReading(birth, state, agent.Alive) { IsInDoubt = isInDoubt, IsSilent = isInDoubt && agent.IsListedAsLost };
+        var current = reading.IsUp ? state : null;
+        return new(agent.Name, reading.Condition)
         {
-            Reason = state?.State == AgentCondition.Sleeping ? state.Reason : null,
+            IsDrained = agent.IsDrained,
+            Reason = current?.State == AgentCondition.Sleeping ? current.Reason : null,
             Version = birth.Version,
             Hardware = birth.Hardware,
             IsMetered = birth.Limits.IsMetered is true,
             BytesToday = state?.BytesToday ?? 0,
             Datasets = DatasetRow.AllOf(birth),
             MoreDatasets = Math.Max(0, birth.DatasetCount - birth.Datasets.Count),
-            Work = state?.Work ?? [],
-            Workers = state?.WorkCount?.Values.Sum() ?? state?.Work.Count ?? 0,
+            Work = current?.Work ?? [],
+            Workers = current?.WorkCount?.Values.Sum() ?? current?.Work.Count ?? 0,
             Alerts = [.. AlertsOf(birth, state).OfType<string>()],
             Log = [.. LinesOf(agent).OrderBy(static line => line.Time).TakeLast(AgentNotices.MaxLines).Reverse()],
         };

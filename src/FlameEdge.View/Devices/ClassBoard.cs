@@ -27,8 +27,10 @@ internal sealed class ClassBoard(FlameEdgeClient client, TimeProvider time) : Ba
         var session = await client.OpenSessionAsync(cancellationToken);
         await foreach (var message in session.Live.WatchAsync(null, [LiveKind.Model], cancellationToken))
         {
-            var classes = Posted<LiveModel>.Read(message.Payload, LiveJson.Default.LiveModel)?.Value.DatasetClasses;
-            Take(new(message.Topic.Agent.Value, message.Topic.Dataset, [.. classes?.OfType<string>() ?? []]));
+            var topic = message.Topic;
+            var model = Posted<LiveModel>.Read(message.Payload, LiveJson.Default.LiveModel)?.Value;
+            var isOther = model?.Model?.Split('@')[0] != topic.Dataset;
+            Take(new(topic.Agent.Value, topic.Dataset, [.. model?.DatasetClasses?.OfType<string>() ?? []], isOther));
         }
     }
 
@@ -37,7 +39,7 @@ internal sealed class ClassBoard(FlameEdgeClient client, TimeProvider time) : Ba
         var id = $"{row.Agent}/{row.Dataset}";
         var known = _rows.GetValueOrDefault(id);
         if (
-            row.Classes.SequenceEqual(known?.Classes ?? [], StringComparer.Ordinal)
+            (row.Classes.SequenceEqual(known?.Classes ?? [], StringComparer.Ordinal) && (known ?? row).HasOtherModel == row.HasOtherModel)
             || (known is null && _rows.Count >= DeviceBoard.MaxDevices)
         )
         {

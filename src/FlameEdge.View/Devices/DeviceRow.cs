@@ -77,6 +77,9 @@ internal sealed record DeviceRow
 
     public LiveRefusal? Refusal { get; init; }
 
+    /// <summary>True if the condition is <c>lost</c> only because the agent has not reported since a reconnect.</summary>
+    public bool? IsInDoubt { get; init; }
+
     /// <summary>The id of a device's row, which stays the same while the device exists.</summary>
     public static string IdOf(LiveDevice device) => $"{device.Agent}/{device.Dataset}/{device.Id}";
 
@@ -118,12 +121,13 @@ internal sealed record DeviceRow
             Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question,
             Answer = device.State.Answer,
             Refusal = device.Refusal,
+            IsInDoubt = device.IsInDoubt ? true : null,
         };
 
     private static string ConditionOf(LiveDevice device) =>
         device switch
         {
-            { IsLost: true } => "lost",
+            { IsLost: true } or { IsInDoubt: true } => "lost",
             { Alarm: not null } or { State.Alarm: true } => "alarm",
             { State.Paused: not null } => "paused",
             { State.Silent: true } => "silent",

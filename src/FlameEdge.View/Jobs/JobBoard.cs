@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using FlameEdge.Diagnostics;
+using FlameEdge.View.Serving;
 using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Jobs;
@@ -10,13 +10,18 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     /// <summary>The maximum number of jobs on the page.</summary>
     public const int MaxJobs = 1000;
 
-    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
+    // Retained messages have no end mark. They follow the connection within this time.
+    private static readonly TimeSpan s_loading = TimeSpan.FromSeconds(3);
     private readonly ConcurrentDictionary<string, FleetJob> _jobs = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, JobHistory> _histories = new(StringComparer.Ordinal);
     private long _version;
+    private volatile bool _isLoaded;
 
     /// <summary>A counter that increases with each change of a job's state.</summary>
     public long Version => Volatile.Read(ref _version);
+
+    /// <summary>True once a job that is not here can count as missing.</summary>
+    public bool IsLoaded => _isLoaded;
 
     /// <summary>All jobs by name.</summary>
     public IEnumerable<KeyValuePair<string, FleetJob>> Jobs => _jobs;
@@ -31,32 +36,29 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(
             FollowAsync(client.WatchJobsAsync, Take, stoppingToken),
-            FollowAsync(token => client.WatchNewsAsync(null, token), Take, stoppingToken)
+            FollowAsync(token => client.WatchNewsAsync(null, token), Take, stoppingToken),
+            LoadAsync(stoppingToken)
         );
 
-    private async Task FollowAsync<T>(
-        Func<CancellationToken, IAsyncEnumerable<T>> watch,
-        Action<T> take,
-        CancellationToken cancellationToken
-    )
+    private async Task LoadAsync(CancellationToken cancellationToken)
     {
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            try
+        await client.WaitForBrokerAsync(cancellationToken);
+        await Task.Delay(s_loading, time, cancellationToken);
+        _isLoaded = true;
+    }
+
+    private Task FollowAsync<T>(Func<CancellationToken, IAsyncEnumerable<T>> watch, Action<T> take, CancellationToken cancellationToken) =>
+        Following.RunAsync(
+            async token =>
             {
-                await foreach (var item in watch(cancellationToken))
+                await foreach (var item in watch(token))
                 {
                     take(item);
                 }
-            }
-            catch (ChannelException)
-            {
-                // DeviceBoard reports the error.
-            }
-
-            await Task.Delay(s_pause, time, cancellationToken);
-        }
-    }
+            },
+            time,
+            cancellationToken
+        );
 
     private void Take(FleetJob job)
     {

@@ -32,6 +32,12 @@ internal sealed record JobRow
     /// <summary>The features that trees learned most from. Only the job's own page gets them.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
+    /// <summary>The sites of a Canoe job that are done. Only the job's own page gets them.</summary>
+    public IReadOnlyList<DoneSite>? Sites { get; init; }
+
+    /// <inheritdoc cref="JobStatus.ScoredVersion"/>
+    public string? ScoredVersion { get; init; }
+
     public double? Accuracy { get; init; }
 
     public int? EvaluationRows { get; init; }
@@ -66,6 +72,27 @@ internal sealed record JobRow
     public static string? ErrorsOf(IReadOnlyList<NumberScore>? numbers) =>
         numbers is { Count: > 0 } ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}")) : null;
 
+    /// <summary>The row of a job that does not exist.</summary>
+    public static JobRow Gone(string name) =>
+        new()
+        {
+            Name = name,
+            State = "gone",
+            Reason = string.Empty,
+            Workers = new Dictionary<string, int>(StringComparer.Ordinal),
+        };
+
+    /// <summary>The row for a job's own page.</summary>
+    public static JobRow WholeOf(FleetJob job) =>
+        Of(job) with
+        {
+            Classes = job.Status.Matrix?.Classes,
+            Pooled = job.Status.Matrix?.Pooled is (> 0 and var rows, var right) ? [right, rows] : null,
+            Importance = job.Status.Importance,
+            Sites = job.Status.Sites,
+            Versions = job.Status.Versions?.Select(VersionRow.Of).ToList(),
+        };
+
     /// <summary>The row of a job.</summary>
     public static JobRow Of(FleetJob job)
     {
@@ -89,13 +116,14 @@ internal sealed record JobRow
             Round = status.Round,
             Rounds = status.Rounds,
             IsLive = status.IsLive,
+            ScoredVersion = status.ScoredVersion,
             Accuracy = status.Accuracy,
             EvaluationRows = status.EvaluationRows,
             Errors = ErrorsOf(status.Numbers),
             Scores = status is { Loss: null, Metrics: null }
                 ? null
                 : OwnMetrics.TextOf(status.Accuracy, status.Loss, OwnMetrics.Checked(status.Metrics)),
-            Workers = status.Workers,
+            Workers = job.Doubt is null ? status.Workers : new Dictionary<string, int>(StringComparer.Ordinal),
             Missing = status.MissingCount ?? status.Missing?.Count ?? 0,
             Run = status.Run,
             NextRun = status.NextRun,

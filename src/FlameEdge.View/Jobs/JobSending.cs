@@ -7,6 +7,7 @@ namespace FlameEdge.View.Jobs;
 internal sealed class JobSending(string name, EventStream page, JobBoard board, JobPage reading)
 {
     private FleetJob? _job;
+    private bool _hasSentJob;
     private PlanRow? _plan;
     private (string?, string?) _problems;
     private JobHistory? _history;
@@ -16,18 +17,12 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
     public async Task SendAsync(CancellationToken cancellationToken)
     {
         var job = board.Find(name);
-        if (!ReferenceEquals(job, _job))
+        if (!ReferenceEquals(job, _job) || (!_hasSentJob && board.IsLoaded))
         {
-            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // job and _job differ, so at most one of them is null.
-            row = row with
-            {
-                Classes = job?.Status.Matrix?.Classes,
-                Pooled = job?.Status.Matrix?.Pooled is (> 0 and var rows, var right) ? [right, rows] : null,
-                Importance = job?.Status.Importance,
-                Versions = job?.Status.Versions?.Select(VersionRow.Of).ToList(),
-            };
+            var row = job is null ? JobRow.Gone(name) : JobRow.WholeOf(job);
             await page.SendAsync("job", row, JobJson.Default.JobRow, cancellationToken);
             _job = job;
+            _hasSentJob = true;
         }
 
         if (!ReferenceEquals(reading.Plan, _plan))

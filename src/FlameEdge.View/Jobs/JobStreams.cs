@@ -12,12 +12,13 @@ internal sealed class JobStreams(JobBoard board, StatusBeat beat, EventStreams s
     private async Task SendAsync(EventStream page, CancellationToken cancellationToken)
     {
         var copy = new PageCopy<FleetJob>();
-        var version = 0L; // Version 0 is the empty board, so nothing is sent before the first jobs arrive.
+        var version = -1L;
         await beat.RunAsync(page, SendChangesAsync, cancellationToken);
 
         async Task SendChangesAsync(CancellationToken token)
         {
-            if (board.Version is var newest && newest != version)
+            // Version 0 is the empty board, which may only mean that the jobs have not arrived yet.
+            if (board.Version is var newest && newest != version && (newest > 0 || board.IsLoaded))
             {
                 version = newest;
                 await page.SendAsync(

@@ -72,20 +72,39 @@ public sealed class AgentsTests(Chromium chromium)
         await tab.UntilAsync($"{States} === 'line-2 lost'");
     }
 
+    [Fact]
+    public async Task A_drained_agent_is_marked_and_found_by_the_words_of_its_row()
+    {
+        await using var fleet = await StartAsync();
+        await JoinAsync(fleet, "line-1");
+        var second = await JoinAsync(fleet, "line-2");
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("agents=all&find=starts+drained"));
+        await tab.UntilAsync("document.querySelector('#agents-view .shown').textContent.startsWith('0 of 2 agents')");
+
+        await NoteAsync(second, BulletinTopic.OfFleet(new("controller"), BulletinKind.Config), """{"draining":["line-2"]}""");
+
+        await tab.UntilAsync($"{States} === 'line-2 init'");
+        await tab.UntilTextAsync(".agent .state", "Starts, drained");
+    }
+
     /// <summary>An agent whose birth has what released agents send, and <paramref name="more"/>.</summary>
     internal static async Task<MqttSession> JoinAsync(WatchedFleet fleet, string name, string more = "")
     {
         var agent = await fleet.AddAgentAsync(name);
-        await NoteAsync(
+        await AnnounceAsync(agent, more);
+        return agent;
+    }
+
+    /// <inheritdoc cref="JoinAsync"/>
+    internal static Task AnnounceAsync(MqttSession agent, string more = "") =>
+        NoteAsync(
             agent,
             BulletinTopic.OfFleet(agent.Agent, BulletinKind.Birth),
             $$"""
-            {"agent":"{{name}}","incarnation":1,"version":"flame-edge-agent 0.7.1 (linux-x64, native)","limits":{},
+            {"agent":"{{agent.Agent}}","incarnation":1,"version":"flame-edge-agent 0.7.1 (linux-x64, native)","limits":{},
              "hardware":{"architecture":"x64","cores":2,"memoryBytes":1000000,"freeStorageBytes":1000000} {{more}} }
             """
         );
-        return agent;
-    }
 
     private static Task NoteAsync(MqttSession agent, BulletinTopic topic, string json) =>
         agent.Bulletin.PostAsync(topic, Encoding.UTF8.GetBytes(json), TestContext.Current.CancellationToken);

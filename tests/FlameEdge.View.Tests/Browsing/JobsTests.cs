@@ -111,6 +111,52 @@ public class JobsTests(Chromium chromium)
         }
     }
 
+    [Fact]
+    public async Task A_job_that_was_deleted_while_its_tab_was_hidden_says_so()
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        await PostAsync(controller, Job("mine", JobPhase.Running));
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
+        await using var other = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
+        await tab.UntilTextAsync(".job-title .state", "Running");
+        await other.UntilTextAsync(".job-title .state", "Running");
+
+        await tab.ReadAsync("dispatchEvent(new Event('pagehide'))");
+        await controller.Bulletin.ClearAsync(BulletinTopic.OfJob(new("mine"), controller.Agent, BulletinKind.State), Token);
+        await other.UntilTextAsync(".job-title .state", "Deleted");
+        await tab.ReadAsync("dispatchEvent(new Event('pageshow'))");
+
+        await tab.UntilTextAsync(".job-title .state", "Deleted");
+    }
+
+    [Fact]
+    public async Task A_download_names_its_version_or_says_that_the_model_is_unfinished_and_done_sites_show_their_scores()
+    {
+        const string Note = ".downloads .note";
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        var job = Job("mine", JobPhase.Running) with { Round = 2, Sites = [new("site_0", "gw-1", "model.onnx, accuracy 0.91")] };
+        await PostAsync(controller, job);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"), 360);
+        await tab.UntilTextAsync(Note, "The job has no version yet. The downloads are the unfinished model of its last checkpoint.");
+        await tab.UntilTextAsync(".sites-done tbody", "gw-1site_0model.onnx, accuracy 0.91");
+
+        JobVersion[] versions =
+        [
+            new() { Name = "mine@bbbbbbbb", State = VersionState.Withdrawn },
+            new() { Name = "mine@aaaaaaaa", State = VersionState.Current },
+        ];
+        await PostAsync(controller, job with { Versions = versions, VersionCount = 2 });
+        await tab.UntilTextAsync(Note, "The downloads are the version mine@aaaaaaaa.");
+        await tab.ReadAsync("window.fetch = async path => { window.asked = path; return new Response('', { status: 500 }); }");
+
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("Download the model"));
+        await tab.UntilAsync("asked.includes('name=mine%40aaaaaaaa&')");
+        await tab.PressAsync("Download");
+        await tab.UntilAsync("asked.includes('name=mine%40bbbbbbbb&')");
+    }
+
     [Theory]
     [InlineData(360)]
     [InlineData(2560)]

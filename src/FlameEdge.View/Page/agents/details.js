@@ -37,14 +37,15 @@ function rowsOf({ rows, classes, waiting }) {
   return labelled.join(", ") || waiting || (typeof rows === "number" ? count(rows) : "–");
 }
 
-function workOf({ work, workers }) {
+function workOf({ condition, work, workers }) {
+  const none = condition === "unknown" ? "It has not reported yet." : "It runs no job.";
   const rows = work.map(({ job, worker, phase, round, reason }) => [
     element("a", { href: linkTo({ job }) }, job),
     worker,
     [phase, round ? `round ${count(round)}` : "", reason].filter(Boolean).join(", "),
   ]);
   return [
-    workers === 0 ? note("It runs no job.") : table(["Job", "Worker", "State"], rows),
+    workers === 0 ? note(none) : table(["Job", "Worker", "State"], rows),
     workers > work.length ? note(`It has ${several(workers, "worker")} in all.`) : null,
   ];
 }

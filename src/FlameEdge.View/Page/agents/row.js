@@ -5,6 +5,7 @@ import { detailsOf } from "./details.js";
 // The states, most urgent first. Each has a label and an icon.
 const states = {
   lost: ["Lost", "unknown"],
+  unknown: ["Unknown", "unknown"],
   failed: ["Stopped", "alarm"],
   alert: ["Alert", "alarm"],
   warning: ["Warning", "warning"],
@@ -18,12 +19,15 @@ const ranks = Object.keys(states);
 const names = new Intl.Collator("en", { numeric: true });
 
 function stateOf({ condition, alerts }) {
-  return ["lost", "alert"].includes(condition) || (condition === "disconnected" && alerts.length === 0) ? condition
+  return ["lost", "unknown", "alert"].includes(condition) || (condition === "disconnected" && alerts.length === 0) ? condition
     : condition === "disconnected" ? "failed"
     : alerts.length > 0 ? "warning"
     : Object.hasOwn(states, condition) ? condition
     : "online";
 }
+
+/** The words for an agent's state. */
+export const wordsOf = agent => `${states[stateOf(agent)][0]}${agent.isDrained ? ", drained" : ""}`;
 
 /** The most urgent agent first; equal ones by name. */
 export const compare = (one, other) => ranks.indexOf(stateOf(one)) - ranks.indexOf(stateOf(other)) || names.compare(one.name, other.name);
@@ -46,12 +50,12 @@ export class AgentRow {
   /** Shows an agent with the devices that it watches. */
   update(agent, devices, isOpen) {
     const state = stateOf(agent);
-    const [word, sign] = states[state];
+    const [, sign] = states[state];
     const jobs = [...new Set(agent.work.filter(work => work.phase !== "done").map(work => `job ${work.job}`))];
     const more = agent.alerts.length > 1 ? ` (and ${agent.alerts.length - 1} more)` : "";
     this.element.dataset.state = state;
     this.#shape.firstChild.setAttribute("href", `#shape-${sign}`);
-    write(this.#cells.state, word);
+    write(this.#cells.state, wordsOf(agent));
     write(this.#cells.runs, [...devices.length > 0 ? [several(devices.length, "device")] : [], ...jobs].join(" · "));
     write(this.#cells.why, agent.alerts.length > 0 ? `${agent.alerts[0]}${more}` : agent.reason ?? "");
     write(this.#cells.version, agent.version.match(/\d+\.\d+\S*/)?.[0] ?? agent.version);

@@ -2,7 +2,7 @@ import { save } from "../base/address.js";
 import { element, write } from "../base/dom.js";
 import { Stream } from "../base/stream.js";
 import { count, several } from "../base/words.js";
-import { AgentRow, compare } from "./row.js";
+import { AgentRow, compare, wordsOf } from "./row.js";
 
 const drawEvery = 1_000;
 const mostShown = 200;
@@ -118,4 +118,4 @@ export class AgentsView {
   }
 }
 
-const textOf = agent => [agent.name, agent.condition, agent.version, ...agent.datasets.map(({ name }) => name)].join(" ").toLowerCase();
+const textOf = agent => [agent.name, wordsOf(agent), agent.version, ...agent.datasets.map(({ name }) => name)].join(" ").toLowerCase();

@@ -46,7 +46,7 @@ export function whyOf(row) {
 
   switch (row.condition) {
     case "alarm": return [alarmOf(row), noteOf(row), question].filter(Boolean).join(" · ");
-    case "lost": return `${row.agent} is lost`;
+    case "lost": return `${row.agent} ${row.isInDoubt ? "has not reported yet" : "is lost"}`;
     case "paused": return `until ${clock(row.paused)}`;
     case "ok": return (row.incident?.state === "resting" ? `${row.incident.headline}; now ${row.ended?.text}` : "") || question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));
     default: return question || row.text || "";

@@ -6,6 +6,7 @@ export const conditions = {
   refused: { word: "refused", shape: "alarm", tone: "alarm" },
   lost: { word: "lost", shape: "unknown", tone: "alarm" },
   unplaced: { word: "without a gateway", shape: "unknown", tone: "alarm" },
+  unknown: { word: "unknown", shape: "unknown", tone: "warning" },
   waiting: { word: "waiting", shape: "waiting", tone: "warning" },
   starting: { word: "starting", shape: "running", tone: "active" },
   running: { word: "running", shape: "running", tone: "active" },
@@ -36,6 +37,9 @@ export class Crew {
       }
     }
   }
+
+  /** Forgets the reports, because a new stream sends all of them. */
+  forget() { this.#reports.clear(); }
 
   /** Records the workers that a round counted, because trainers do not report rounds themselves. */
   count(round) {

@@ -8,7 +8,7 @@ const names = new Intl.Collator("en", { numeric: true });
  * The sites of a job, each with its own and its borrowed faults. A live site has these in its agent's retained state.
  * For other sites, `loans` has the packets that this page has seen since its start.
  */
-export function sitesOf(crew, loans, machinesOf) {
+export function sitesOf(crew, loans, machinesOf, isLive) {
   const peers = crew.plan?.channels.filter(channel => channel.lower === channel.upper).map(channel => channel.lower) ?? [];
   const workers = crew.workers.filter(worker => peers.length > 0 ? peers.includes(worker.role) : worker.role !== "directory");
   const ofAgent = Map.groupBy(workers, worker => worker.agent);
@@ -22,7 +22,7 @@ export function sitesOf(crew, loans, machinesOf) {
     condition: worker.condition,
     machines: machinesOf(worker),
     hasReported: Boolean(worker.known),
-    ...faultsOf(worker.known, seen.get(worker.name) ?? []),
+    ...faultsOf(worker.known ?? (isLive ? [] : null), seen.get(worker.name) ?? []),
   }));
   return withLenders(sites).sort((one, other) => names.compare(one.name, other.name));
 }

@@ -8,11 +8,15 @@ import { showJob } from "./submission.js";
 
 const mostDatasets = 20;
 
+// A device also shows classes with the model of a deleted job.
+const usesOtherModel = ({ agent, class: shown, classLists }) => shown && classLists.some(list => list.agent === agent && list.hasOtherModel);
+
 /** The button "Learn together" for each dataset without a job. */
 export class Together {
   #devices;
   #jobs = null; // Null before the server has sent them.
   #stream = null;
+  #isWhole = false;
   #offers = new Map();
   #list = element("ul", {});
   #actions = new Actions();
@@ -29,10 +33,12 @@ export class Together {
   open() {
     this.#draw();
     this.#stream ??= new Stream("api/jobs", {
-      open: () => this.#jobs = new Map(),
+      open: () => this.#isWhole = true,
       lost: () => {},
       status: () => this.#draw(),
       jobs: rows => {
+        this.#jobs = this.#isWhole ? new Map() : this.#jobs;
+        this.#isWhole = false;
         rows.forEach(row => this.#jobs.set(row.name, row));
         this.#draw();
       },
@@ -63,11 +69,10 @@ export class Together {
     this.element.hidden = open.length === 0;
   }
 
-  // A device that shows a class has a model: from a file, or from a job with another name.
   #datasets() {
     return [...Map.groupBy(this.#devices(), device => device.dataset)]
       .filter(([, [device]]) => device.classLists.length > 0)
-      .filter(([name, devices]) => this.#jobs.has(name) ? !goesOn(this.#jobs.get(name)) : !devices.some(device => device.class))
+      .filter(([name, devices]) => this.#jobs.has(name) ? !goesOn(this.#jobs.get(name)) : !devices.some(usesOtherModel))
       .map(([name, [device]]) => [name, device.classLists.length])
       .sort(([one], [other]) => one < other ? -1 : 1);
   }

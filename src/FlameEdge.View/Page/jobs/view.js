@@ -19,9 +19,6 @@ import { Workers } from "./workers.js";
 const drawEvery = 500;
 const names = new Intl.Collator("en", { numeric: true });
 
-// If nothing about the job arrives within this time, the page reports that it does not exist.
-const patience = 3_000;
-
 /** One job: its state, its workers, its rounds, and what people can do with it. */
 export class JobView {
   element = document.getElementById("job-view");
@@ -44,9 +41,12 @@ export class JobView {
     this.#name = parts.get("job");
     this.#build();
     this.#stream = new Stream(`api/job?name=${encodeURIComponent(this.#name)}`, {
-      open: () => this.isNew = true,
+      open: () => {
+        Object.assign(this, { isNew: true, problems: {} });
+        this.crew.forget();
+      },
       lost: () => {},
-      status: ({ connected }) => this.missing.hidden = this.row !== null || !connected || performance.now() - this.openedAt < patience,
+      status: () => {},
       job: row => this.#take(row),
       plan: plan => this.#change(() => this.crew.plan = plan),
       workers: workers => this.#change(() => this.crew.take(workers)),
@@ -71,9 +71,9 @@ export class JobView {
   }
 
   #build() {
-    Object.assign(this, { row: null, isNew: false, openedAt: performance.now(), problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(), workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events() });
+    Object.assign(this, { row: null, wasThere: false, isNew: false, problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(), workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events() });
     this.knowledge = new Knowledge();
-    this.result = new Result(this.#name);
+    this.result = new Result();
     this.versions = new Versions();
     this.state = element("span", {});
     this.shape = shape("running");
@@ -95,10 +95,11 @@ export class JobView {
   #take(row) {
     const isGone = row.state === "gone";
     this.row = isGone ? null : row;
+    this.wasThere ||= !isGone;
     this.missing.hidden = !isGone;
     this.body.hidden = isGone;
     this.commands.element.hidden = isGone;
-    const { word, shape: name, tone } = isGone ? { word: "Deleted", shape: "stopped", tone: "quiet" } : stateOf(row);
+    const { word, shape: name, tone } = isGone ? { word: this.wasThere ? "Deleted" : "Not found", shape: "stopped", tone: "quiet" } : stateOf(row);
     this.element.dataset.tone = tone;
     this.shape.firstChild.setAttribute("href", `#shape-${name}`);
     write(this.state, word);
@@ -108,6 +109,7 @@ export class JobView {
     this.#showFacts(isGone ? [] : [
       ["Round", row.round > 0 ? `${count(row.round)} of ${count(row.rounds)}` : null],
       [row.errors ? "Errors" : row.scores ? "Scores" : "Accuracy", hasScore ? `${scoreOf(row)}${scoredRows}` : null],
+      ["Measured for", hasScore ? row.scoredVersion : null],
       ["Workers", hasEnded(row) ? null : Object.entries(row.workers).map(([phase, number]) => `${count(number)} ${phase}`).join(", ")],
       ["Run", row.run ? `${row.run}${row.nextRun ? `, the next one at ${clock(row.nextRun)}` : ""}` : null],
       ["On live data", row.model],
@@ -175,9 +177,10 @@ export class JobView {
       this.help.show(deviceOf);
     }
 
-    this.knowledge.element.hidden = !isCanoe || (this.crew.hasEnded && this.help.loans.length === 0);
+    // Packets do not show what a live site has removed since, so only its own report counts.
+    this.knowledge.element.hidden = !isCanoe || (this.crew.hasEnded && (isLive || this.help.loans.length === 0));
     if (!this.knowledge.element.hidden) {
-      this.knowledge.show(sitesOf(this.crew, this.help.loans, this.#machines()), isLive && !this.crew.hasEnded ? workers : []);
+      this.knowledge.show(sitesOf(this.crew, this.help.loans, this.#machines(), isLive), isLive ? workers : []);
     }
   }
 

@@ -41,7 +41,7 @@ export function headlineOf(row) {
 /** What the machine shows, in one sentence with units. */
 export function sentenceOf(row) {
   if (row.condition === "lost") {
-    return `The agent ${row.agent} is lost. This is its last report, of ${clock(row.time)}.`;
+    return `The agent ${row.agent} ${row.isInDoubt ? "has not reported yet" : "is lost"}. This is its last report, of ${clock(row.time)}.`;
   }
 
   if (row.condition !== "alarm") {
