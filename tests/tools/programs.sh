@@ -13,11 +13,11 @@ broker=(mosquitto mosquitto-clients=mosquitto_sub openssl)
 scripts=(shellcheck npm eslint mypy python3-numpy=/usr/lib/python3/dist-packages/numpy)
 all=(
   "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy ruff
-  nginx-light=/usr/sbin/nginx zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
+  haproxy=/usr/sbin/haproxy nginx-light=/usr/sbin/nginx zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
   'libclang-rt-dev=/usr/lib/llvm-*/lib/clang/*/lib/*/libclang_rt.asan*.a'
 )
 release=(
-  "${all[@]}" 'afl++=afl-fuzz' curl haproxy jq socat strace procps=pkill time=/usr/bin/time
+  "${all[@]}" 'afl++=afl-fuzz' curl jq socat strace procps=pkill time=/usr/bin/time
   python3-xlsxwriter=/usr/lib/python3/dist-packages/xlsxwriter lld libstdc++6-arm64-cross=/usr/aarch64-linux-gnu/lib/libstdc++.so.6
   gcc-arm-none-eabi=arm-none-eabi-gcc libnewlib-arm-none-eabi=/usr/lib/arm-none-eabi/newlib qemu-system-arm
   gcc-aarch64-linux-gnu=aarch64-linux-gnu-gcc libc6-dev-arm64-cross=/usr/aarch64-linux-gnu/include/stdio.h qemu-user=qemu-aarch64
