@@ -211,6 +211,7 @@ internal sealed class SilenceWatch
         {
             Resume(now);
             _held.Update(false, now);
+            ClearIfOver();
             return;
         }
 

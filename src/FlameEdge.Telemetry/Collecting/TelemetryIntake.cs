@@ -97,6 +97,9 @@ internal sealed class TelemetryIntake
     /// <summary>Writes and restores the devices' state.</summary>
     public StoredDevices Devices { get; }
 
+    /// <inheritdoc cref="DevicePlaces.HasAny"/>
+    public bool HasAnyDevice => _places.HasAny;
+
     /// <summary>Grows whenever there may be something new to store.</summary>
     public long Changes { get; private set; }
 

@@ -171,11 +171,11 @@ internal sealed class TelemetrySource : IAsyncDisposable
         return source;
     }
 
-    /// <summary>Begins a dataset that has never had a reading with the messages by which a search has found it.</summary>
+    /// <summary>Begins a dataset that has never had a device with the messages by which a search has found it.</summary>
     public async Task BeginWithAsync(IReadOnlyList<TopicMessage> found, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
-        var first = _intake.Taken.IsEmpty ? _intake.FirstOf(found) : [];
+        var first = _intake.Taken.IsEmpty && !_intake.HasAnyDevice ? _intake.FirstOf(found) : [];
         foreach (var message in _intake.Reader.Senders is { } senders ? FoundMessages.For(senders, first) : first)
         {
             Keep(_intake.Take(message));
