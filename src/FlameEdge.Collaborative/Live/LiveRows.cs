@@ -54,10 +54,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <summary>True if the dataset's healthy class is that of the job. Only then are the job's other classes faults here.</summary>
     public bool SharesFirstClass { get; private set; }
 
-    /// <summary>Returns the name that messages use for a neighbouring worker's dataset.</summary>
-    public Func<string, string> NameOf { get; init; } = static worker => worker;
-
-    /// <summary>Returns the name that texts use for a neighbouring worker's agent.</summary>
+    /// <summary>Returns the name that messages use for a neighbouring worker's agent.</summary>
     public Func<string, string> AgentOf { get; init; } = static worker => worker;
 
     /// <summary>Bytes that came from neighbours today.</summary>
@@ -86,7 +83,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public LearnerFigures? Figures =>
         site.Judged is { Of: > 0 } judged
-            ? new(judged.Of, judged.Right, judged.Alone, [.. site.Lenders.Select(NameOf)], BytesToday())
+            ? new(judged.Of, judged.Right, judged.Alone, [.. site.Lenders.Select(AgentOf)], BytesToday())
             : null;
 
     /// <summary>Rows with a label that wait for their batch.</summary>
@@ -303,7 +300,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         }
 
         var isLent = naming.IsNew && naming.Class == naming.By.Borrowed && naming.Relative?.Decides.Contains(true) != true;
-        return new(name, naming.Confidence, naming.From is { } neighbour ? NameOf(neighbour) : null, naming.IsGuess || isLent)
+        return new(name, naming.Confidence, naming.From is { } neighbour ? AgentOf(neighbour) : null, naming.IsGuess || isLent)
         {
             Hint = HintOf(naming),
             IsRelative = naming.Relative is not null,
@@ -323,7 +320,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             _ => default((int Label, float Confidence, string Helper)?),
         };
         return hint is { } found && site.Classes.NameOf(found.Label) is { } name
-            ? new(name, found.Confidence, AgentOf(found.Helper)) { IsRelative = naming.Relative?.Hint is not null, Race = naming.Relative?.HintRace ?? Race.None }
+            ? new(name, found.Confidence, AgentOf(found.Helper))
+            {
+                IsRelative = naming.Relative?.Hint is not null,
+                Race = naming.Relative?.HintRace ?? Race.None,
+            }
             : null;
     }
 

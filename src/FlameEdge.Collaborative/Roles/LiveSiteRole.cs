@@ -88,7 +88,6 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         var learner = new LiveRows(job.Name.Value, maker, _site, context.Time)
         {
             BytesToday = () => _messages.BytesToday,
-            NameOf = NameOf,
             AgentOf = worker => SiteNames.AgentOf(context, worker),
         };
         var isRestored = await _memory.RecallAsync(_site, _messages.Own, cancellationToken);
@@ -229,9 +228,6 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         _saved = _site.Batches;
         _savedAt = context.Time.GetTimestamp();
     }
-
-    private string NameOf(string worker) =>
-        (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;
 
     // Reports when the model with the largest weight changes.
     private void ReportLender()
