@@ -14,7 +14,7 @@ public sealed record LiveEarlierState
     /// <summary>Kind of the alarm, such as <c>silent</c> or <c>state</c>. Missing without an alarm.</summary>
     public string? Kind { get; init; }
 
-    /// <summary>The alarm in words.</summary>
+    /// <summary>The alarm in words, without its duration.</summary>
     public string? Text { get; init; }
 
     /// <summary><c>true</c> if the device sent nothing.</summary>

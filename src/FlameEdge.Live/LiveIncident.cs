@@ -10,6 +10,12 @@ namespace FlameEdge.Live;
 /// </param>
 public sealed record LiveIncident(string Id, DateTimeOffset Since, string Headline, string State)
 {
+    /// <summary>The fault that people have named, with its present name. Missing without one.</summary>
+    public string? Fault { get; init; }
+
+    /// <summary>The most important cause in a few words, such as <c>past its limit</c>.</summary>
+    public string? Cause { get; init; }
+
     internal const string New = "new";
     internal const string Taken = "taken";
     internal const string Resting = "resting";

@@ -5,5 +5,8 @@ namespace FlameEdge.Live;
 /// <param name="Time">When the agent received it.</param>
 public sealed record LiveNote(string Text, DateTimeOffset Time)
 {
+    /// <summary>The name that came with the note. Missing without one.</summary>
+    public string? By { get; init; }
+
     internal const int LongestText = 500;
 }

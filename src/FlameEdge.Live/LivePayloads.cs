@@ -27,7 +27,7 @@ public sealed record LiveState
     /// <summary>How sure the model is, from 0 to 1.</summary>
     public double? Confidence { get; init; }
 
-    /// <summary>The neighbour whose model has named the class. Missing if it is the device's own.</summary>
+    /// <summary>The agent whose model has named the class. Missing if it is the device's own.</summary>
     public string? From { get; init; }
 
     /// <summary>How unusual the last window was; 1 is the limit for an alarm. Missing on the first day.</summary>
@@ -58,6 +58,9 @@ public sealed record LiveState
 
     /// <summary>The fixed limits that apply to the device, such as <c>oil above 80</c>. Missing without any.</summary>
     public IReadOnlyList<string>? Limits { get; init; }
+
+    /// <summary>The same limits as numbers. Missing without any.</summary>
+    public IReadOnlyList<LiveLimit>? Bounds { get; init; }
 
     /// <summary>Fields and states that are not checked at present, because they have no value. Missing if all are checked.</summary>
     public IReadOnlyList<string>? Unchecked { get; init; }
@@ -90,6 +93,9 @@ public sealed record LiveState
 
     /// <summary>The alarm in words, with all its causes.</summary>
     public string Text { get; init; } = string.Empty;
+
+    /// <summary>The same causes in parts, the most important first. Missing without an alarm.</summary>
+    public IReadOnlyList<LiveCause>? Causes { get; init; }
 
     /// <summary>Identifier of the open question. Missing without one.</summary>
     public string? Question { get; init; }

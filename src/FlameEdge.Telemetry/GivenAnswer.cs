@@ -37,6 +37,9 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// </summary>
     public DateTimeOffset? CauseFrom { get; init; }
 
-    /// <summary>True if the answer replaces only earlier answers of its own class.</summary>
-    public bool KeepsOtherClasses { get; init; }
+    /// <summary>The only class whose earlier answers it replaces; null for all.</summary>
+    public string? Replaces { get; init; }
+
+    /// <summary>The name that the fault of the answered alarm has had so far, and since when it is known to last; null for none.</summary>
+    public (string Name, DateTimeOffset From)? Fault { get; init; }
 }

@@ -22,7 +22,7 @@ internal static class TopicsPage
         ["ranges"] = "Sets of usual ranges, each in the form of `usual`.",
         ["periods"] = "`[row, set, mode]`: from this row on, this set of `ranges` and this mode hold. Numbers count from 0.",
         ["extremes"] = "With `hourly`: for each row, the lowest and the highest of each value.",
-        ["shown"] = "`[field, name, unit]` of each field that has a shown name or a unit.",
+        ["shown"] = "`[field, name, unit, values]` of each field that has a shown name or a unit.",
         ["states"] = "What the device showed, the oldest first: [objects](#history-states). Only messages after those with rows have them.",
         ["falseAlarms"] = "The false alarms that the device remembers: [objects](#history-false-alarms). They follow the labels.",
         ["labels"] = "The newest 100 times that people have given a class: [objects](#history-labels). They follow the states.",
@@ -143,7 +143,7 @@ internal static class TopicsPage
             {
                 Hours = 1,
                 Extremes = [new([0.4f], [0.42f])],
-                Shown = [new("vibration", new("Vibration", "mm/s"))],
+                Shown = [new("vibration", new("Vibration", "mm/s") { Values = ["vibration mean"] })],
             }
         );
         // Each is an object.

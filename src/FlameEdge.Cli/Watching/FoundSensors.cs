@@ -109,11 +109,16 @@ internal sealed class FoundSensors(
             var choice = new FieldChoice(file, kept, search.Collected);
             if (asked is { Dataset: { } dataset, Field: { } name })
             {
-                Action<string, string> change = asked.IsWatched ? choice.Add : choice.LeaveOut;
-                change(dataset, name);
+                (Action<string, string> Change, string Done) wanted = asked switch
+                {
+                    { Shown: { } shown } => ((of, field) => choice.Describe(of, field, shown), "set the name or the unit of"),
+                    { IsWatched: true } => (choice.Add, "added"),
+                    _ => (choice.LeaveOut, "left out"),
+                };
+                wanted.Change(dataset, name);
                 kept.Write(request.Folder.SearchFile, file.Files);
                 changed(file.Read());
-                screen.News($"{dataset}: a person has {(asked.IsWatched ? "added" : "left out")} {name}");
+                screen.News($"{dataset}: a person has {wanted.Done} {name}");
             }
 
             return choice.List(agent.Text);

@@ -7,7 +7,14 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>The things that an answer for one device can refer to: its alarm, its open question, or its last window.</summary>
 /// <param name="level">The device's topic level.</param>
-internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWatch changes, LevelAcceptance acceptance)
+/// <param name="faultOf">Gives <see cref="GivenAnswer.Fault"/> for the period of an alarm.</param>
+internal sealed class AnswerTargets(
+    string level,
+    AlarmPeriods periods,
+    ChangeWatch changes,
+    LevelAcceptance acceptance,
+    Func<AlarmPeriod, (string, DateTimeOffset)?> faultOf
+)
 {
     // An answer to an alarm always covers the newest windows, including those from before the alarm was raised.
     private const int MaxRecentWindows = 16;
@@ -121,6 +128,7 @@ internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWa
         var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)])
         {
             IsAboutClass = period.IsOfClass,
+            Fault = faultOf(period),
         };
 
         // A model may detect a fault long after it began. The earlier part of the fault must not count as healthy time.

@@ -33,6 +33,12 @@ internal sealed record HeldClass(string Name, HeldMemory State, Resemblance? Res
     /// <summary>True if the device's cause names the class, also while it rests.</summary>
     public bool IsKept { get; init; }
 
+    /// <inheritdoc cref="ShownClass.Former"/>
+    public string[]? Former { get; init; }
+
+    /// <inheritdoc cref="ShownClass.IsLearning"/>
+    public bool IsLearning { get; init; }
+
     /// <inheritdoc cref="NamedClass.IsRelative"/>
     public bool? IsRelative { get; init; }
 

@@ -16,6 +16,9 @@ internal sealed class ClassWatch
     // After a partial correction, a neighbour's next specialist comes within this time. It is below the default of clearAfter.
     private static readonly TimeSpan s_replacedWithin = TimeSpan.FromSeconds(20);
 
+    // A live site learns a fault's new name within this time. If not, nothing checks that fault any more.
+    private static readonly TimeSpan s_learnedWithin = TimeSpan.FromMinutes(10);
+
     private readonly MonitorRules _terms;
     private readonly List<ShownClass> _faults = [];
     private ModelInUse? _model;
@@ -40,6 +43,8 @@ internal sealed class ClassWatch
                     State = state,
                     IsShown = held.IsKept && state is { IsOn: false, IsConditionMet: false } ? null : state.IsConditionMet,
                     IsKept = held.IsKept,
+                    Former = held.Former ?? [],
+                    IsLearning = held.IsLearning,
                     Resemblance = held.Resemblance,
                     IsRelative = held.IsRelative ?? held.Resemblance is not null,
                     Missing = held.Missing,
@@ -103,7 +108,12 @@ internal sealed class ClassWatch
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
     public bool ShowsFault => Class is { } name && Find(name)?.IsCorrected != true && _terms.AlarmClasses.Contains(name);
 
+    /// <summary>True if the last window shows a class of the alarm.</summary>
+    public bool ShowsAlarmed => Class is { } name && Find(name)?.IsAlarm == true;
+
     private bool IsOn => _faults.Exists(static fault => fault.IsAlarm);
+
+    private bool IsNextAwaited => Class is { } name && Find(name)?.State is { IsOn: false, IsConditionMet: true };
 
     private IEnumerable<ShownClass> KeptFaults => _faults.Where(static fault => fault.IsKept);
 
@@ -112,9 +122,6 @@ internal sealed class ClassWatch
 
     /// <summary>How long the newest class of the alarm has lasted.</summary>
     public TimeSpan Lasted(TimeSpan at) => at - (Alarms.FirstOrDefault()?.State.Since ?? at);
-
-    /// <summary>True if the device has shown this class, and the model can still name it.</summary>
-    public bool Follows(string name) => Find(name) is not null;
 
     /// <summary>Records the model's prediction for a window.</summary>
     /// <param name="named">The class and its probability; null if there is none.</param>
@@ -129,13 +136,14 @@ internal sealed class ClassWatch
         Show(named, named is { IsGuess: false } known && model.IsSure(known) ? known.Class : null);
         if (Class is { } name && Find(name) is null && _terms.AlarmClasses.Contains(name))
         {
-            _faults.Add(new(name) { State = new(_terms.RaiseAfter, _terms.ClearAfter) });
+            Begin(name);
         }
 
         for (var at = _faults.Count - 1; at >= 0; at--)
         {
-            _faults[at].Take(named, Class, missing);
-            if (!model.MayName(_faults[at].Name, _terms))
+            var fault = _faults[at];
+            fault.Take(IsLost(fault) && !fault.IsCalled(Class) ? null : named, Class, missing);
+            if (!model.MayName(fault.Name, _terms) && !fault.Former.Any(former => model.MayName(former, _terms)))
             {
                 _faults.RemoveAt(at);
             }
@@ -156,6 +164,28 @@ internal sealed class ClassWatch
 
     /// <summary>Takes back <see cref="Correct"/>.</summary>
     public void Uncorrect() => _faults.ForEach(static fault => fault.IsCorrected = false);
+
+    /// <summary>Lets the newest class of the cause go on under the name that people have given to its fault.</summary>
+    public void NameAgain(string name)
+    {
+        if (OfCause is [var newest, ..] names && !names.Contains(name) && Find(newest) is { } fault)
+        {
+            Call(fault, name, fault.Former.Prepend(fault.Name));
+        }
+    }
+
+    /// <summary>Takes back <see cref="NameAgain"/>.</summary>
+    public void Unname(string name)
+    {
+        if (Find(name) is { Former: [var last, .. var others] } fault && NameOf(last) is { } former)
+        {
+            // A live site may have learned the name that is taken back.
+            Call(fault, former, others.Append(name));
+        }
+    }
+
+    /// <summary>The name under which the device follows a class at present; null if it does not.</summary>
+    public string? FollowedAs(string name) => NameOf(name) is { } present ? Find(present)?.Name : null;
 
     /// <summary>The present name of a class; null if it was removed.</summary>
     public string? NameOf(string name) => _terms.NameOf(name);
@@ -182,9 +212,16 @@ internal sealed class ClassWatch
         var isLasting = false;
         foreach (var fault in _faults)
         {
+            // A device that shows the next fault is not back to normal.
+            if (fault.State is { IsOn: true } && fault.State.ChangesAt <= at && fault.IsShown == false && IsNextAwaited)
+            {
+                continue;
+            }
+
             var isEnough = fault.State.IsOn || _faultsInRow >= FewestUnconfirmed || fault.Resemblance is null;
             var isOn = fault.State.Update((fault.IsShown ?? fault.State.IsOn) && isEnough, at);
             fault.IsCorrected &= isOn;
+            fault.Former = isOn || fault.IsKept ? fault.Former : [];
             isLasting |= isEnough && fault is { IsShown: true, IsCorrected: false };
         }
 
@@ -247,11 +284,10 @@ internal sealed class ClassWatch
         for (var at = _faults.Count - 1; at >= 0; at--)
         {
             var fault = _faults[at];
-            fault.LostSince =
-                (fault.IsKept || fault.State is { IsOn: true } or { IsConditionMet: true }) && _model?.HasLost(fault.Name) == true
-                    ? fault.LostSince ?? now
-                    : null;
-            if (now - fault.LostSince >= s_replacedWithin)
+            var isFollowed = fault.IsKept || fault.State is { IsOn: true } or { IsConditionMet: true };
+            fault.LostSince = isFollowed && IsLost(fault) ? fault.LostSince ?? now : null;
+            fault.LearningSince = fault is { IsLearning: true, IsShown: not true } ? fault.LearningSince ?? now : null;
+            if (now - fault.LostSince >= s_replacedWithin || now - fault.LearningSince >= s_learnedWithin)
             {
                 Class = Class == fault.Name ? null : Class;
                 _faults.RemoveAt(at);
@@ -259,7 +295,29 @@ internal sealed class ClassWatch
         }
     }
 
-    private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.Name == name);
+    private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.IsCalled(name));
+
+    // A site that has lost a class cannot rule it out.
+    private bool IsLost(ShownClass fault) => !fault.IsLearning && _model?.HasLost(fault.Name) == true;
+
+    // If a neighbour has named a borrowed fault again, its new class takes the place of the lost one.
+    private void Begin(string name)
+    {
+        if (_faults.Find(fault => fault.IsAlarm && IsLost(fault)) is { } lost)
+        {
+            lost.Call(name, lost.Former.Prepend(lost.Name), isLearned: false);
+        }
+        else
+        {
+            _faults.Add(new(name) { State = new(_terms.RaiseAfter, _terms.ClearAfter) });
+        }
+    }
+
+    private void Call(ShownClass fault, string name, IEnumerable<string> former)
+    {
+        _faults.RemoveAll(other => other != fault && other.IsCalled(name));
+        fault.Call(name, former, isLearned: _model?.IsLive == true);
+    }
 
     private void Show(NamedClass? named, string? name)
     {

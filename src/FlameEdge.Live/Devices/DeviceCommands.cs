@@ -27,7 +27,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
-    public string? Do(string level, string text, TimeSpan now, DateTimeOffset utc)
+    /// <param name="by">The name of the sender; null for none.</param>
+    public string? Do(string level, string text, string? by, TimeSpan now, DateTimeOffset utc)
     {
         var meant = devices.MeantBy(level);
         var words = CommandText.WordsOf(text);
@@ -43,17 +44,20 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
         if (words is ["spectrum", .. var mark])
         {
-            return terms.Vibration is null ? BearingCommand.NoSignal : AskForHistory(meant, HistoryRequest.OfSpectrum(meant[0].Level, mark));
+            return terms.Vibration is null
+                ? BearingCommand.NoSignal
+                : AskForHistory(meant, HistoryRequest.OfSpectrum(meant[0].Level, mark));
         }
 
+        var note = words.Length > 1 ? new LiveNote(CommandText.RestOf(text), utc) { By = by } : null;
         var why = words switch
         {
             _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
             ["acknowledge" or "repaired" or "note", ..] when CommandText.RestOf(text).Length > LiveNote.LongestText =>
                 $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
-            ["acknowledge", ..] => Acknowledge(level, meant, words.Length > 1 ? new(CommandText.RestOf(text), utc) : null, utc),
-            ["repaired", ..] => Repair(level, meant, words.Length > 1 ? new(CommandText.RestOf(text), utc) : null, now, utc),
-            ["note", _, ..] => Note(level, meant, new(CommandText.RestOf(text), utc)),
+            ["acknowledge", ..] => Acknowledge(level, meant, note, utc),
+            ["repaired", ..] => Repair(level, meant, note, now, utc),
+            ["note", ..] when note is not null => Note(level, meant, note),
             ["pause", var length] when Durations.TryParse(length, out var pause) => ForEach(meant, device =>
                 Pause(device, pause, now, utc)
             ),

@@ -89,11 +89,11 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
     }
 
     /// <summary>The names and units of a device's fields.</summary>
-    public IReadOnlyList<KeyValuePair<string, LiveField>> CaptionsOf(string level)
+    public IReadOnlyList<KeyValuePair<string, LiveField>> CaptionsOf(string level, MonitorRules terms)
     {
         lock (gate)
         {
-            return devices.At(level)?.Captions.Fields?.ToList() ?? [];
+            return devices.At(level)?.Captions.Of([.. terms.Values, .. terms.Described.Names])?.ToList() ?? [];
         }
     }
 

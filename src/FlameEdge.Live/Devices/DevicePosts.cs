@@ -346,7 +346,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
             Time = utc,
             Class = state.Class,
             Kind = state.Alarm ? kind : null,
-            Text = state.Alarm ? state.Text : null,
+            Text = state.Causes is { } causes ? string.Join("; also ", causes.Select(static cause => cause.Timeless)) : null,
             Silent = state.Silent,
             Paused = state.Paused is not null,
         };

@@ -93,6 +93,7 @@ internal sealed class ImpairmentAlarm
             ({ } why, { } own) when state.Alarm => state with
             {
                 Text = $"{state.Text}; {why}",
+                Causes = [.. state.Causes ?? [], new(own.Kind, why)],
                 Acknowledged = own.Acknowledged is null ? null : state.Acknowledged,
                 AcknowledgedBy = own.Acknowledged is null ? null : state.AcknowledgedBy,
             },
@@ -100,6 +101,7 @@ internal sealed class ImpairmentAlarm
             {
                 Alarm = true,
                 Text = why,
+                Causes = [new(own.Kind, why)],
                 Since = own.Time,
                 Acknowledged = own.Acknowledged,
                 AcknowledgedBy = own.Acknowledged is null ? null : Journal.AcknowledgedBy,

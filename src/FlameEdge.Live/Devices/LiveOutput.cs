@@ -114,12 +114,25 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
             { Note: { Text.Length: > ShortText } note } => Of(state with { Note = note with { Text = Shorter(note.Text) } }),
+            { Causes: { } causes } when causes.Any(static cause => cause.Timeless.Length > 2 * ShortText + 2) => Of(
+                state with
+                {
+                    Causes = [.. causes.Select(Shorter)],
+                }
+            ),
             { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
             { Shown: { Count: > 0 } shown } => Of(state with { Shown = Fewer(shown) }),
             { Values: { Count: > 0 } values } => Of(state with { Values = Fewer(values) }),
             { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),
-            { Limits: [_, ..] limits } => Of(state with { Limits = [.. limits.Take(limits.Count / 2)] }),
+            { Limits: [_, ..] limits } => Of(
+                state with
+                {
+                    Limits = [.. limits.Take(limits.Count / 2)],
+                    Bounds = state.Bounds?.Take(limits.Count / 2).ToList(),
+                }
+            ),
             { States: { Count: > 0 } states } => Of(state with { States = Fewer(states) }),
+            { Causes: not null } => Of(state with { Causes = null }),
             { Incident: { Headline.Length: > ShortText } incident } => Of(
                 state with
                 {
@@ -151,6 +164,13 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         all.SkipLast(1).ToDictionary(StringComparer.Ordinal);
 
     private static string Shorter(string text) => RetainedForm.Cut(text, Math.Max(ShortText - 1, text.Length / 2)) ?? string.Empty;
+
+    private static LiveCause Shorter(LiveCause cause) =>
+        cause with
+        {
+            What = Shorter(cause.What),
+            Detail = cause.Detail is null ? null : Shorter(cause.Detail),
+        };
 
     private static LiveAlarm Shorter(LiveAlarm alarm) =>
         alarm.WithPlain(Shorter(alarm.Text)) with

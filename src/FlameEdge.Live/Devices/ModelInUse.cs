@@ -22,6 +22,9 @@ internal sealed class ModelInUse
     /// <summary>The predictor of measured values; null without a model.</summary>
     public NumbersInUse? Numbers { get; private set; }
 
+    /// <summary>True if the model learns from answers at once.</summary>
+    public bool IsLive => _classifier is LearnerClassifier;
+
     /// <summary>True if the model has not been scored on all held-out rows.</summary>
     public bool IsUnjudged { get; set; }
 

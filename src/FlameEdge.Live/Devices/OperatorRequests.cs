@@ -136,6 +136,15 @@ internal sealed class OperatorRequests(
         }
     }
 
+    /// <summary>The number of these windows of a device that the model gives this class.</summary>
+    public int CountNamed(string level, string name, IEnumerable<HistoryRow> windows)
+    {
+        lock (gate)
+        {
+            return windows.Count(row => model.ClassOf(row.Values, level, row.Samples) is { } named && terms.NameOf(named.Class) == name);
+        }
+    }
+
     /// <summary>Writes a renamed or removed class to the journal.</summary>
     public void NoteChange(string from, string? to, string? by)
     {
@@ -180,7 +189,7 @@ internal sealed class OperatorRequests(
         {
             var (now, utc) = clock();
             using var signing = devices.Journal.Sign(by);
-            if ((AnswerReader.IsCorrection(text) ? _answers.Correct(level, text, by) : _commands.Do(level, text, now, utc)) is { } why)
+            if ((AnswerReader.IsCorrection(text) ? _answers.Correct(level, text, by) : _commands.Do(level, text, by, now, utc)) is { } why)
             {
                 return why;
             }

@@ -38,13 +38,14 @@ internal sealed class PostedStates(bool isMetered)
     /// <summary>Forgets a device.</summary>
     public void Forget(string level) => _posted.Remove(level);
 
-    // Values that vary with every window do not count as a change.
+    // Values that vary with every window do not count as a change. The text changes with the causes.
     private static LiveState Essence(LiveState state) =>
         state with
         {
             Unusual = null,
             Confidence = null,
             Numbers = null,
+            Causes = null,
             Heard = null,
             Time = default,
             Paused = state.Paused is null ? null : default(DateTimeOffset),

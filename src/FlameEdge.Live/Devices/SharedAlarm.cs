@@ -70,6 +70,7 @@ internal sealed class SharedAlarm(string dataset)
             Silent = Present is not null && _kind == CauseKind.Silence,
             Alarm = Present is not null,
             Text = Present?.TextOf(dataset).ToString() ?? string.Empty,
+            Causes = Present is null ? null : [LiveCause.Of(Present, dataset)],
             Acknowledged = Present?.Acknowledged,
             AcknowledgedBy = Present?.Acknowledged is { } at
                 ? _members.FirstOrDefault(device => device.Causes[_kind]?.Acknowledged == at)?.Journal.AcknowledgedBy

@@ -77,7 +77,7 @@ internal sealed class WatchedDevice
         var hasSameValues = memory?.Usual?.Values?.SequenceEqual(terms.Values) != false;
         _changes = new(terms, memory?.Change);
         _first = new(terms.Fields);
-        Targets = new(level, _sources.Periods, _changes, _sources.Acceptance)
+        Targets = new(level, _sources.Periods, _changes, _sources.Acceptance, _sources.StretchOf)
         {
             Question = terms.QuestionsPerDay > 0 && hasSameValues ? memory?.Question : null,
         };
@@ -371,7 +371,7 @@ internal sealed class WatchedDevice
 
         if (HasBehaviourAlarm)
         {
-            _sources.Periods.NoteWindow(_classes.Alarmed.Contains(_classes.Class), _usual.OfLimit > 1, utc);
+            _sources.Periods.NoteWindow(_classes.ShowsAlarmed, _usual.OfLimit > 1, utc);
         }
 
         return last;
@@ -513,6 +513,7 @@ internal sealed class WatchedDevice
             Heard = LastValueTime(now, utc),
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
+            Bounds = Limits.Bounds,
             Bearing = Bearing?.Given,
             Unchecked = LacksClass ? _terms.Fields : _unchecked.Of(Known),
             Ended = Alarm is null ? Causes.LastEnd : null,
@@ -523,6 +524,7 @@ internal sealed class WatchedDevice
             Incident = Causes.Incident,
             Note = Journal.LastNote,
             Text = Causes.Text,
+            Causes = _sources.Shown.At(now, utc),
             Answer = Answer is { } kept && _terms.NameOf(kept.Class) is { } name ? kept with { Class = name } : null,
             Since = _since,
             Paused = _pausedUntil is { } until ? utc + (until - now) : null,

@@ -168,7 +168,12 @@ internal static class HistoryParts
     }
 
     private static JsonNode CaptionOf(KeyValuePair<string, LiveField> field) =>
-        new JsonArray(JsonValue.Create(field.Key), JsonValue.Create(field.Value.Name), JsonValue.Create(field.Value.Unit));
+        new JsonArray(
+            JsonValue.Create(field.Key),
+            JsonValue.Create(field.Value.Name),
+            JsonValue.Create(field.Value.Unit),
+            new JsonArray([.. (field.Value.Values ?? []).Select(static name => JsonValue.Create(name))])
+        );
 
     private static JsonArray PairsOf(ValueRanges ranges, int valueCount) =>
         new([

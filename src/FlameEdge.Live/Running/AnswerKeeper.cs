@@ -31,6 +31,8 @@ internal sealed class AnswerKeeper(
 
     private readonly Editors? _editors = Editors.Of(monitor, history, rows, usual, host);
 
+    private FaultStretch Stretch => field ??= new(monitor, rows, (level, from, to, token) => WindowsAsync(level, from, to, [], token));
+
     /// <summary>Stores the answers that arrived since the last turn. If that takes too long, the rest waits for the next turn.</summary>
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
@@ -131,14 +133,16 @@ internal sealed class AnswerKeeper(
             }
         }
 
+        answer = await Stretch.WithStartAsync(answer, cancellationToken);
         var length = shown.Count == 0 ? TimeSpan.Zero : shown[^1].Time - shown[0].Time;
         if (!answer.IsByTime && _editors is not null)
         {
-            var labelledFrom = answer.Before is null ? answer.From : PeriodBefore(answer, length).From;
+            var labelledFrom = answer.Before is null ? answer.CauseFrom ?? answer.From : PeriodBefore(answer, length).From;
             await _editors.Undo.RememberAsync(answer, labelledFrom, shown, cancellationToken);
         }
 
         var kept = answer.IsByTime ? 0 : await PutAsync(answer, shown, cancellationToken);
+        kept += await Stretch.NameAgainAsync(answer, cancellationToken);
         var before = await KeepBeforeAsync(answer, length, cancellationToken);
         var hint = await HintAsync([answer, before.Answer], cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
@@ -220,7 +224,7 @@ internal sealed class AnswerKeeper(
         }
 
         HistoryRow[] meant = [.. free.Where(row => free[^1].Time - row.Time <= length)];
-        var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, KeepsOtherClasses = true };
+        var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, Replaces = name };
         return (before, await PutAsync(before, meant, cancellationToken));
     }
 

@@ -106,7 +106,11 @@ internal sealed class HistoryReplies(
             details = new(days, UsualBands.Of(modes, rows));
         }
 
-        details = details with { Shown = monitor.Overview.CaptionsOf(level), FalseAlarms = monitor.Overview.FalseAlarmsOf(level, now) };
+        details = details with
+        {
+            Shown = monitor.Overview.CaptionsOf(level, monitor.Terms),
+            FalseAlarms = monitor.Overview.FalseAlarmsOf(level, now),
+        };
         var states = await shown.ReadAsync(level, from, to, cancellationToken);
         var labels = GivenLabels.Of(await labelled.OfDeviceAsync(level, cancellationToken), from, to);
         return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, rows, states, monitor.Requests.AnswerClasses, labels, details);

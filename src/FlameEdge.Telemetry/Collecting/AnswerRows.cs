@@ -81,7 +81,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         var to = answer.To.ToUnixTimeMilliseconds();
         var replaced = stored
             .Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant))
-            .Where(earlier => !answer.KeepsOtherClasses || earlier.Class == answer.Class)
+            .Where(earlier => answer.Replaces is null || earlier.Class == answer.Replaces)
             .ToList();
         if (answer.Class is null && replaced.Count == 0)
         {

@@ -22,6 +22,9 @@ internal static class FieldKinds
     /// <summary>The reason for leaving out a value that people choose.</summary>
     public const string Settings = "settings";
 
+    /// <summary>The reason for leaving out a timestamp.</summary>
+    public const string Times = "times";
+
     /// <summary>The reason for leaving out a mark of quality.</summary>
     public const string Marks = "quality marks";
 
@@ -102,7 +105,7 @@ internal static class FieldKinds
         var last = Words.Of(name[(name.AsSpan().LastIndexOfAny('.', '=', '/') + 1)..]);
         return field switch
         {
-            _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
+            _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => Times,
             _ when IsMark(field, last) => Marks,
             _ when IsState(field, words) => State,
             { IsHex: true } => (field.HasChangingText || field.HasNumbers) && !IsLabel(last) ? Hex : Text,

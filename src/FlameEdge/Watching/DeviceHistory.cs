@@ -94,7 +94,12 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         {
             if (list is [var key, var name, var unit, ..] && TextOf(key) is { } field)
             {
-                shown[field] = new(TextOf(name), TextOf(unit));
+                shown[field] = new(TextOf(name), TextOf(unit))
+                {
+                    Values = list is [_, _, _, { ValueKind: JsonValueKind.Array } values, ..]
+                        ? [.. values.EnumerateArray().Select(TextOf).OfType<string>()]
+                        : null,
+                };
             }
         }
 

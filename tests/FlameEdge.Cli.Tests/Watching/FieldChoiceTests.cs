@@ -44,6 +44,22 @@ public sealed class FieldChoiceTests : IDisposable
         Assert.Throws<TopologyException>(() => Choice.Add(dataset, "unknown"));
     }
 
+    [Fact]
+    public void A_name_and_a_unit_go_into_the_monitor_and_outlast_leaving_the_field_out()
+    {
+        var dataset = Search(isPlain: false);
+
+        Choice.Describe(dataset, "current", new("Motor", "mA"));
+        Choice.Describe(dataset, "current", new(Unit: "A"));
+        Choice.LeaveOut(dataset, "current");
+        Choice.Add(dataset, "current");
+        Assert.Throws<TopologyException>(() => Choice.Describe(dataset, "current", new(Unit: new('A', 17))));
+
+        Assert.Equal(new("Motor", "A"), Choice.List("gw-1").Datasets[0].Fields.Single(static row => row.Name == "current").Shown);
+        Choice.Describe(dataset, "current", new(string.Empty, string.Empty));
+        Assert.DoesNotContain("shown", _file.ReadJson().ToJsonString(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -115,6 +131,7 @@ public sealed class FieldChoiceTests : IDisposable
                 ("current", $"{step % 5}.5"),
                 ("uptime", $"{step}"),
                 ("smoke", "false"),
+                ("ts", $"{1_800_000_000 + step}"),
             ];
             var json = $"{{{string.Join(',', values.Select(static one => $"\"{one.Name}\":{one.Text}"))}}}";
             foreach (var (name, text) in isPlain ? values.Select(one => ($"{topic}/{one.Name}", one.Text)) : [(topic, json)])

@@ -29,7 +29,8 @@ public sealed class CaptionTests
         await agent.SayAsync($"'t1':91");
 
         Assert.Equal("Press: Oil is 91 °C, above the limit of 80 °C", agent.Alarm("a")?.Text);
-        Assert.Equal(("Hall 2", new LiveField("Oil", "°C")), (agent.Shown("a")?.Place, agent.Shown("a")?.Shown?["t1"]));
+        var field = agent.Shown("a")?.Shown?["t1"];
+        Assert.Equal(("Hall 2", "Oil", "°C"), (agent.Shown("a")?.Place, field?.Name, field?.Unit));
     }
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class StateHistoryTests
             ["2026-03-02T00:01:00Z", "2026-03-02T00:04:00Z", "2026-03-02T00:13:00Z"],
             states.Take(3).Select(static state => (string?)state!["time"])
         );
-        Assert.StartsWith("silent for", (string?)states[3]!["text"], StringComparison.Ordinal);
+        Assert.Equal("silent", (string?)states[3]!["text"]);
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class IncidentTests
 
         Assert.Null(mill.Agent.Monitor.Requests.Answer("a", "bearing"));
         await mill.WorkAsync(4);
-        Assert.Equal(before with { Headline = "bearing", State = "taken" }, mill.Incident);
+        Assert.Equal(before with { Headline = "bearing", Fault = "bearing", State = "taken" }, mill.Incident);
         mill.Agent.Monitor.Model.Use(new BearingModel { Fault = found });
         await mill.WorkAsync(16);
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Live;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
@@ -84,6 +85,29 @@ internal sealed record DatasetItem(JsonObject Telemetry, JsonObject? Monitor)
         if (NamesIn("fields").SequenceEqual([name]) && source.Monitor?["model"] is { } model)
         {
             monitor.TryAdd("model", model.DeepClone());
+        }
+    }
+
+    /// <summary>The name and the unit of a field in the monitor's <c>shown</c>; null for none.</summary>
+    public LiveField? ShownOf(string name) =>
+        Monitor?["shown"]?[name] is JsonObject shown ? new(shown["name"]?.ToString(), shown["unit"]?.ToString()) : null;
+
+    /// <summary>Changes <see cref="ShownOf"/>. An empty text removes its key, and null keeps it.</summary>
+    public void Describe(string name, LiveField shown)
+    {
+        Set("name", shown.Name?.Trim());
+        Set("unit", shown.Unit?.Trim());
+
+        void Set(string key, string? text)
+        {
+            if (text is "")
+            {
+                Detach(Monitor?["shown"]?[name]?[key]);
+            }
+            else
+            {
+                DescribedKeys.Set(Monitor ?? [], text, "shown", name, key);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live;
 using FlameEdge.Live.Fields;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
@@ -87,6 +88,19 @@ internal sealed class FieldChoice
         Forget(dataset, name);
     }
 
+    /// <summary>Writes the name and the unit of a field into its monitor. An empty text removes one, and null keeps it.</summary>
+    /// <exception cref="TopologyException">The dataset lacks the field or a monitor, or a text is not allowed.</exception>
+    public void Describe(string dataset, string name, LiveField shown)
+    {
+        var item = Find(dataset) is { } found && found.Fields.Contains(name) ? found : throw Outdated(dataset, name);
+        if (item.Monitor is null)
+        {
+            throw new TopologyException($"'{dataset}' has no monitor, which would show the name; add one to {_file.Path}");
+        }
+
+        Change(dataset, one => one.Describe(name, shown));
+    }
+
     private static TopologyException Outdated(string dataset, string name) =>
         new($"the field '{name}' of '{dataset}' is not as this page shows it; reload the page");
 
@@ -94,7 +108,7 @@ internal sealed class FieldChoice
     private static DatasetFields RowOf(DatasetItem dataset, List<string> watched, List<UnreadField> unread)
     {
         var rows = watched
-            .Select(static name => new FieldRow(name, null))
+            .Select(name => new FieldRow(name, null, dataset.ShownOf(name)))
             .Concat(unread.Where(one => one.Source.Name == dataset.Name).Select(static one => new FieldRow(one.Name, one.Why)))
             .DistinctBy(static row => row.Name, StringComparer.Ordinal)
             .OrderBy(static row => row.Name, StringComparer.OrdinalIgnoreCase);

@@ -89,6 +89,11 @@ internal sealed class UnreadFields(List<SurveyedTopic> topics, Proposal whole)
     {
         var ofTopics = place.Filter is null ? [] : place.Topics.SelectMany(topic => _reasons[topic.Name]);
         var why = ofTopics.Concat(_reasons[place.Name]).FirstOrDefault("not in this dataset");
+        if (why == FieldKinds.Times || place.Name == dataset.Settings.TimeField)
+        {
+            return null;
+        }
+
         string[][] kinds = [why.Contains("counter", StringComparison.Ordinal) ? ["fields", "counters"] : ["fields"], ["states"]];
         var isState = _proposed.Exists(one => one.Settings.States?.Contains(place.Name) == true);
         var source = kinds.Skip(isState ? 1 : 0).Select(lists => With(dataset, place, lists)).FirstOrDefault(one => Reads(one, place));

@@ -62,6 +62,7 @@ internal sealed class AlarmSources
         );
         journal.OpenIncident = () => Incident.Life.Open;
         Alarm.Restore(memory, time.Utc);
+        Shown = new(terms, shown, Alarm, silence, classes, Limits);
         Periods = new(Alarm);
         Periods.Update(memory?.AlarmClass, memory?.AlarmTo ?? time.Utc, cause => memory?.AlarmFrom ?? cause.Time - _raiseAfter);
         _version = Alarm.Version;
@@ -76,6 +77,8 @@ internal sealed class AlarmSources
     public DeviceAlarm Alarm { get; }
 
     public DeviceIncident Incident { get; }
+
+    public ShownCauses Shown { get; }
 
     public AlarmPeriods Periods { get; }
 
@@ -108,7 +111,7 @@ internal sealed class AlarmSources
     public void Update(AlarmTime time, bool isPaused, AnswerTargets targets)
     {
         States.Tick(time.Now);
-        Limits.Tick(time.Now);
+        Limits.Tick(time.Now, isAtOnce: isPaused);
         Incident.Tick(time.Seen, _silence.IsSilent);
         NoteShown();
         if (isPaused)
@@ -149,13 +152,41 @@ internal sealed class AlarmSources
 
         if (answer is { IsUsual: false, Class: { } fault } && Incident.Life.Open?.Since <= answer.To)
         {
-            Alarm.Name(fault, utc);
-            _journal.AcknowledgedBy = _journal.Signer();
+            if (isOfClass && !_isMedia)
+            {
+                _classes.NameAgain(fault);
+            }
+
+            if (Alarm.Name(fault, utc))
+            {
+                _journal.AcknowledgedBy = _journal.Signer();
+            }
         }
 
         Acceptance.Judge(answer, isPresent);
         return isPresent;
     }
+
+    /// <summary>The present name of an alarm's fault, and since when that fault is known to last; null if it has no name.</summary>
+    /// <remarks>Each picture or clip shows another part, so their faults form no stretch.</remarks>
+    public (string, DateTimeOffset)? StretchOf(AlarmPeriod period) =>
+        period switch
+        {
+            _ when _isMedia => null,
+            { IsOfClass: true } when period == Periods.Present && AlarmClass is { } name => (
+                name,
+                Incident.Life.Open?.Since ?? period.From
+            ),
+            { Class: { } last } when _classes.NameOf(last) is { } name => (name, period.From),
+
+            // A name from before this cause belongs to another fault of the incident.
+            { IsOfClass: false }
+                when period == Periods.Behaviour
+                    && Alarm[CauseKind.Behaviour] is { } cause
+                    && Incident.Life.Memory?.NamedAt >= cause.Time
+                    && Incident.Life.Named.FirstOrDefault() is { } name => (name, cause.Time),
+            _ => null,
+        };
 
     /// <summary>Takes back what an answer has done to the alarm.</summary>
     public void Undo(GivenAnswer answer)
@@ -164,6 +195,7 @@ internal sealed class AlarmSources
         FalseAlarms.Undo(answer);
         if (answer.Class is { } fault && Incident.Life.Named.Contains(fault))
         {
+            _classes.Unname(fault);
             Alarm.Unname(fault);
         }
     }
@@ -175,7 +207,7 @@ internal sealed class AlarmSources
         _usual.Repair(time.Seen);
         _classes.Drop(isPause: true);
         _silence.ClearIfOver();
-        Limits.Tick(time.Now, isRepaired: true);
+        Limits.Tick(time.Now, isAtOnce: true);
     }
 
     /// <summary>Ends the alarm for unusual behaviour as accepted, unless the history shows that a value still moves away.</summary>

@@ -18,7 +18,7 @@ internal sealed class ClassCause(
 {
     private IReadOnlyList<string> _named = classes.OfCause;
 
-    private bool IsFollowed => _named.Count > 0 && _named.All(name => classes.NameOf(name) is { } now && classes.Follows(now));
+    private bool IsFollowed => _named.Count > 0 && _named.All(name => classes.FollowedAs(name) is not null);
 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
@@ -26,7 +26,7 @@ internal sealed class ClassCause(
         if (classes.Alarmed.Count > 0 && (cause is null || !mode.IsStanding))
         {
             mode.Wake(time.Utc);
-            return cause is null || classes.CanTell ? Verdict.Present : Verdict.CannotTell;
+            return cause is null || classes.CanTell || !classes.OfCause.SequenceEqual(_named) ? Verdict.Present : Verdict.CannotTell;
         }
 
         var isSound = mode.IsOver && (!mode.IsResting || classes.ShowsCause == false);
@@ -53,7 +53,7 @@ internal sealed class ClassCause(
         }
 
         // A further class is a new alarm, because an answer to it must not label the windows of the earlier class.
-        var isNew = names.Except(_named.Select(classes.NameOf)).Any();
+        var isNew = names.Except(_named.Select(classes.FollowedAs)).Any();
         var since = isNew ? start : cause?.Time ?? start;
         var lasted = new TimeSpan(Math.Max(classes.Lasted(time.Seen).Ticks, (time.Utc - since)?.Ticks ?? 0));
         var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), isAtOnce ? null : lasted, classes.Resemblance);

@@ -73,6 +73,19 @@ internal sealed class DeviceAlarm
     /// <inheritdoc cref="DeviceIncident.IsResting"/>
     public bool IsResting(CauseKind kind) => _incident.IsResting(kind);
 
+    /// <inheritdoc cref="LiveCause.State"/>
+    public string? StateOf(LiveAlarm cause) =>
+        (
+            cause.Is(CauseKind.Class) ? CauseKind.Class
+            : cause.Is(CauseKind.Behaviour) ? CauseKind.Behaviour
+            : (CauseKind?)null
+        ) switch
+        {
+            { } kind when IsResting(kind) => LiveCause.Resting,
+            { } kind when !IsFound(kind) => LiveCause.Unchecked,
+            _ => null,
+        };
+
     /// <summary>Restores the causes of an earlier run, apart from a test. Those of an older agent open an incident.</summary>
     public void Restore(DeviceMemory? memory, DateTimeOffset utc)
     {
@@ -156,11 +169,13 @@ internal sealed class DeviceAlarm
         return true;
     }
 
-    /// <summary>Gives the open incident the name of its fault. That counts as an acknowledgement.</summary>
-    public void Name(string fault, DateTimeOffset utc)
+    /// <summary>Gives the open incident the name of its fault. Returns true if that has acknowledged it, because nobody had.</summary>
+    public bool Name(string fault, DateTimeOffset utc)
     {
-        _incident.Life.Name(fault, utc);
-        AcknowledgeAll(utc);
+        var taken = OfIncident?.Acknowledged;
+        _incident.Life.Name(fault, taken ?? utc);
+        AcknowledgeAll(taken ?? utc);
+        return taken is null;
     }
 
     /// <summary>Takes back the name, but not the acknowledgement.</summary>
@@ -269,15 +284,10 @@ internal sealed class DeviceAlarm
     }
 
     private string TextOf(LiveAlarm cause) =>
-        (
-            cause.Is(CauseKind.Class) ? CauseKind.Class
-            : cause.Is(CauseKind.Behaviour) ? CauseKind.Behaviour
-            : (CauseKind?)null
-        ) switch
+        StateOf(cause) switch
         {
-            { } kind when IsResting(kind) =>
-                $"{cause.TextOf(_shown.Text).Timeless} (rests until it is checked in the mode in which it began)",
-            { } kind when !IsFound(kind) => $"{cause.TextOf(_shown.Text)} (cannot be checked at present)",
+            LiveCause.Resting => $"{cause.TextOf(_shown.Text).Timeless} (rests until it is checked in the mode in which it began)",
+            LiveCause.Unchecked => $"{cause.TextOf(_shown.Text)} (cannot be checked at present)",
             _ => $"{cause.TextOf(_shown.Text)}",
         };
 }

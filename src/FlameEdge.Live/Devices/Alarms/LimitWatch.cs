@@ -34,6 +34,9 @@ internal sealed class LimitWatch
     /// <summary>The limits in words; null for none.</summary>
     public IReadOnlyList<string>? Texts { get; private set; }
 
+    /// <summary>The same limits as numbers; null for none.</summary>
+    public IReadOnlyList<LiveLimit>? Bounds { get; private set; }
+
     /// <summary>True if the last reading of a field is beyond its limit.</summary>
     public bool IsBroken => _withinSince.ContainsValue(null);
 
@@ -51,8 +54,7 @@ internal sealed class LimitWatch
     }
 
     /// <summary>True if a sample lies beyond the limit of its field.</summary>
-    public bool IsBrokenBy(int field, double sample) =>
-        field < _limits.Length && _limits[field]?.IsBrokenBy(sample) == true;
+    public bool IsBrokenBy(int field, double sample) => field < _limits.Length && _limits[field]?.IsBrokenBy(sample) == true;
 
     /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
     /// <param name="isBacklog">True for earlier samples. A fault that ends among them does not wait for <c>clearAfter</c>.</param>
@@ -75,12 +77,13 @@ internal sealed class LimitWatch
         return _ofWindows.Length > 0 && Faults.IsChanged;
     }
 
-    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>, or at once after a repair.</summary>
-    public void Tick(TimeSpan now, bool isRepaired = false)
+    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>.</summary>
+    /// <param name="isAtOnce">True if a repair or a pause has closed the cause, so that nothing waits.</param>
+    public void Tick(TimeSpan now, bool isAtOnce = false)
     {
         foreach (var (field, since) in _withinSince)
         {
-            if (now - since >= (isRepaired ? TimeSpan.Zero : _terms.ClearAfter))
+            if (now - since >= (isAtOnce ? TimeSpan.Zero : _terms.ClearAfter))
             {
                 _withinSince.Remove(field);
                 Faults.Clear(field);
@@ -148,6 +151,7 @@ internal sealed class LimitWatch
         ];
         var all = _limits.OfType<FieldLimit>().Concat(_ofWindows.Select(static one => one.Limit)).ToList();
         Texts = all.Count > 0 ? all.ConvertAll(static limit => limit.Text) : null;
+        Bounds = all.Count > 0 ? all.ConvertAll(static limit => new LiveLimit(limit.Field, limit.Above, limit.Below)) : null;
         foreach (var field in Faults.Fields)
         {
             if (all.Exists(limit => limit.Field == field))

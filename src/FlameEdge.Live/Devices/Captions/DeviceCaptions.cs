@@ -66,16 +66,21 @@ internal sealed class DeviceCaptions(DatasetCaptions dataset, DeviceSettings? ow
     public string FieldNamed(string name) =>
         dataset.Names.Contains(name) ? name : Fields?.FirstOrDefault(one => one.Value.Name == name).Key ?? name;
 
-    /// <summary>The captions of the fields to which these values belong; null for none.</summary>
+    /// <summary>The captions of the fields to which these values belong, each with its values; null for none.</summary>
     public Dictionary<string, LiveField>? Of(IEnumerable<string> values) =>
         Fields is not null
         && values
+            .Distinct(StringComparer.Ordinal)
             .Select(Split)
-            .OfType<(string Field, LiveField Shown, string)>()
-            .DistinctBy(static one => one.Field, StringComparer.Ordinal)
+            .OfType<(string Field, LiveField Shown, string Ending)>()
+            .GroupBy(static one => one.Field, StringComparer.Ordinal)
             .ToList()
             is [_, ..] found
-            ? found.ToDictionary(static one => one.Field, static one => one.Shown, StringComparer.Ordinal)
+            ? found.ToDictionary(
+                static one => one.Key,
+                static one => one.First().Shown with { Values = [.. one.Select(static value => value.Field + value.Ending)] },
+                StringComparer.Ordinal
+            )
             : null;
 
     private bool IsVelocity(string value) =>

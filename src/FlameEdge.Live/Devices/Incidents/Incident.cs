@@ -18,13 +18,24 @@ internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemo
     public IncidentMemory? Memory { get; private set; } = stored;
 
     /// <summary>The open incident, or the one that has closed within the last hour; otherwise null.</summary>
-    public LiveIncident? Shown => Memory?.Shown;
+    public LiveIncident? Shown =>
+        Memory is { Named: not null, Shown: var incident } && Faults.FirstOrDefault() is { } fault
+            ? incident with
+            {
+                Headline = Cut(fault),
+                Fault = Cut(fault),
+            }
+            : Memory?.Shown;
 
     /// <summary>The open incident; null for none.</summary>
     public LiveIncident? Open => Shown is { IsOpen: true } open ? open : null;
 
     /// <summary>The present names of the faults that people have named in the open incident.</summary>
-    public IEnumerable<string> Named => Memory?.Named?.Select(terms.NameOf).OfType<string>() ?? [];
+    public IEnumerable<string> Named => Memory is { Shown.IsOpen: true } ? Faults : [];
+
+    // A class that was merged into the healthy one is no fault.
+    private IEnumerable<string> Faults =>
+        Memory?.Named?.Select(terms.NameOf).OfType<string>().Where(name => terms.Classes is not [var healthy, ..] || name != healthy) ?? [];
 
     /// <summary>Records that a person has named the fault.</summary>
     public void Name(string fault, DateTimeOffset utc) =>
@@ -52,9 +63,13 @@ internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemo
             isResting ? LiveIncident.Resting
             : LiveAlarm.AcknowledgementOf(causes) is null ? LiveIncident.New
             : LiveIncident.Taken;
+
+        // A fault stays the headline while its machine is silent.
+        var first = causes.FirstOrDefault(static cause => !cause.Is(CauseKind.Silence)) ?? causes[0];
         Memory = memory with
         {
-            Shown = memory.Shown with { Headline = HeadlineOf(causes), State = state },
+            Shown = memory.Shown with { Headline = Cut(first.TextOf(shown.Text).Timeless), Cause = Cut(BriefOf(first)), State = state },
+            Named = memory.Shown.IsOpen ? memory.Named : null,
             Kinds = [.. memory.Kinds.Union(kinds)],
             ClosedAt = null,
             HasRested = memory.HasRested || isResting,
@@ -66,11 +81,13 @@ internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemo
     /// <param name="isNormal">True after an all-clear. Only such an incident can be continued.</param>
     public void Close(bool isNormal, DateTimeOffset utc)
     {
-        if (Memory is { Shown: { IsOpen: true } open, Kinds: var kinds })
+        if (Memory is { Shown: { IsOpen: true } open, Kinds: var kinds, Named: var named })
         {
-            Memory = new(open with { State = LiveIncident.Closed }, isNormal ? kinds : []) { ClosedAt = utc };
+            Memory = new(open with { State = LiveIncident.Closed }, isNormal ? kinds : []) { ClosedAt = utc, Named = named };
         }
     }
+
+    private static string Cut(string text) => RetainedForm.Cut(text, LongestHeadline) ?? string.Empty;
 
     // An incident that follows another one within its second gets the next id.
     private IncidentMemory Next(IReadOnlyList<LiveAlarm> causes)
@@ -82,10 +99,9 @@ internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemo
         static string IdOf(DateTimeOffset time) => string.Create(CultureInfo.InvariantCulture, $"i{time.ToUnixTimeSeconds()}");
     }
 
-    // A fault stays the headline while its machine is silent.
-    private string HeadlineOf(IReadOnlyList<LiveAlarm> causes)
-    {
-        var first = causes.FirstOrDefault(static cause => !cause.Is(CauseKind.Silence)) ?? causes[0];
-        return RetainedForm.Cut(Named.FirstOrDefault() ?? first.TextOf(shown.Text).Timeless, LongestHeadline) ?? string.Empty;
-    }
+    // The text of a limit or a state is a whole sentence.
+    private string BriefOf(LiveAlarm cause) =>
+        cause.Is(CauseKind.Limit) ? "past its limit"
+        : cause.Is(CauseKind.State) ? "reports a fault"
+        : cause.TextOf(shown.Text).Head;
 }

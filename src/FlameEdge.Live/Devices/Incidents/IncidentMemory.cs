@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Devices.Incidents;
 
 /// <summary>The stored state of a device's incident.</summary>
-/// <param name="Shown">The incident as the device's state has it.</param>
+/// <param name="Shown">The incident with the headline of its causes.</param>
 /// <param name="Kinds">The kinds of its causes so far.</param>
 internal sealed record IncidentMemory(LiveIncident Shown, string[] Kinds)
 {
@@ -11,7 +11,7 @@ internal sealed record IncidentMemory(LiveIncident Shown, string[] Kinds)
     /// <summary>The faults that people have named, the last one first; null for none.</summary>
     public string[]? Named { get; init; }
 
-    /// <summary>When people last named a fault.</summary>
+    /// <summary>When the incident was taken, as of the last naming of a fault.</summary>
     public DateTimeOffset? NamedAt { get; init; }
 
     /// <summary>True once it has rested.</summary>
