@@ -9,7 +9,8 @@ namespace FlameEdge.View.Tests;
 internal static class NextMessage
 {
     /// <summary>Whoever gets the task listens already: answers and commands are not retained.</summary>
-    public static async Task<Task<string>> ListenAsync(MqttSession agent, string device, LiveKind kind)
+    /// <param name="without">Commands with these first words are skipped.</param>
+    public static async Task<Task<string>> ListenAsync(MqttSession agent, string device, LiveKind kind, params string[] without)
     {
         var listening = new TaskCompletionSource();
         var next = NextAsync();
@@ -25,7 +26,11 @@ internal static class NextMessage
             using var bound = new CancellationTokenSource(Eventually.Limit);
             await foreach (var message in agent.Live.WatchAsync(agent.Agent, [kind], bound.Token))
             {
-                if (Encoding.UTF8.GetString(message.Payload.Span) is var text && text != "listening")
+                if (
+                    Encoding.UTF8.GetString(message.Payload.Span) is var text
+                    && text != "listening"
+                    && !without.Contains(text.Split(' ')[0])
+                )
                 {
                     return text;
                 }

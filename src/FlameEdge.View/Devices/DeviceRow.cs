@@ -46,6 +46,14 @@ internal sealed record DeviceRow
 
     public required string Text { get; init; }
 
+    public IReadOnlyList<LiveCause>? Causes { get; init; }
+
+    /// <summary>True if it sends no values, also during an alarm.</summary>
+    public bool? Silent { get; init; }
+
+    /// <summary>True if the alarm of all devices replaces its own.</summary>
+    public bool? Covered { get; init; }
+
     public DateTimeOffset Since { get; init; }
 
     public DateTimeOffset Time { get; init; }
@@ -55,6 +63,8 @@ internal sealed record DeviceRow
     public IReadOnlyDictionary<string, string>? States { get; init; }
 
     public IReadOnlyList<string>? Limits { get; init; }
+
+    public IReadOnlyList<LiveLimit>? Bounds { get; init; }
 
     public IReadOnlyList<string>? Unchecked { get; init; }
 
@@ -104,9 +114,13 @@ internal sealed record DeviceRow
             Values = [.. device.State.Values?.Select(static value => new NamedValue(value.Key, value.Value)) ?? []],
             Condition = isGone ? "gone" : ConditionOf(device),
             Text = TextOf(device),
+            Causes = device.State.Causes,
+            Silent = device.State.Silent ? true : null,
+            Covered = device.State.Covered,
             Since = device.State.Since,
             Time = device.State.Time,
             Numbers = device.State.Numbers,
+            Bounds = device.State.Bounds,
             States = device.State.States,
             Limits = device.State.Limits,
             Unchecked = device.State.Unchecked,

@@ -98,7 +98,7 @@ public sealed class ChartTests(Chromium chromium)
             "days":400,"ranges":[[[60,70]],[[3,6]]],"periods":[[0,0,"RUN"],[5,1,"IDLE"]],"shown":[["heat","Oil","K"]]
             """;
         await using var fleet = await StartAsync();
-        await using var agent = await AgentAsync(fleet, _ => $"{Rows(10, 1, 5)},{Details}", "heat above 80");
+        await using var agent = await AgentAsync(fleet, _ => $"{Rows(10, 1, 5)},{Details}", new("heat", Above: 80));
         await PostAsync(agent.Session, "press-2", new LiveState { Device = "Q", Since = OpenPage.Noon });
         await using var tab = await OpenAsync(fleet, "&beside=line-1/presses/press-2");
         await tab.UntilAsync($"{Summary}.includes('Oil of Q is from 5 to 5')");
@@ -165,7 +165,8 @@ public sealed class ChartTests(Chromium chromium)
         await using var agent = await AgentAsync(
             fleet,
             _ => $"\"values\":[\"heat\",\"oil mean\"],\"usual\":[],\"rows\":[{rows}]",
-            "oil above 80"
+            new("oil", Above: 80),
+            isBroken: true
         );
         await RaiseAsync(agent.Session, "press-1", new("P: oil is 85, above the limit of 80", "major", _now, "limit", []));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("incident=line-1/presses/press-1"), width: 390);
@@ -220,7 +221,12 @@ public sealed class ChartTests(Chromium chromium)
         }
     }
 
-    private static async Task<RememberingAgent> AgentAsync(WatchedFleet fleet, Func<string, string> history, string? limit = null)
+    private static async Task<RememberingAgent> AgentAsync(
+        WatchedFleet fleet,
+        Func<string, string> history,
+        LiveLimit? limit = null,
+        bool isBroken = false
+    )
     {
         var session = await fleet.AddAgentAsync("line-1");
         var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat"] = 5 };
@@ -232,7 +238,8 @@ public sealed class ChartTests(Chromium chromium)
                 Device = "P",
                 Heard = OpenPage.Noon,
                 Values = values,
-                Limits = limit is null ? null : [limit],
+                Bounds = limit is null ? null : [limit],
+                Causes = isBroken ? [new("limit", "too hot") { Fields = [limit!.Field] }] : null,
                 Since = OpenPage.Noon,
             }
         );

@@ -10,6 +10,7 @@ namespace FlameEdge.View.Tests.Browsing;
 public class OverviewTests(Chromium chromium)
 {
     private const string Hostile = "<img src=x>";
+    private const string Reason = "Vibration mean is 4.4 mm/s, usually 2 to 2.3 mm/s";
     private const string History = """
         "values":["vib mean"],"usual":[[2,2.3]],"rows":[["2026-03-01T11:59:00Z",2.1],["2026-03-01T12:00:00Z",4.4]]
         """;
@@ -22,10 +23,14 @@ public class OverviewTests(Chromium chromium)
         Class = "bearing",
         From = "gw-1",
         Text = "bearing for 30 s",
+        Causes = [new("class", "bearing") { Since = OpenPage.Noon, Classes = ["bearing"] }],
         Since = OpenPage.Noon,
         Heard = OpenPage.Noon,
         Incident = new("i1", OpenPage.Noon, "bearing", "new"),
-        Shown = new Dictionary<string, LiveField>(StringComparer.Ordinal) { ["vib"] = new("Vibration", "mm/s") },
+        Shown = new Dictionary<string, LiveField>(StringComparer.Ordinal)
+        {
+            ["vib"] = new("Vibration", "mm/s") { Values = ["vib mean", "vib std"] },
+        },
     };
 
     [Fact]
@@ -40,7 +45,7 @@ public class OverviewTests(Chromium chromium)
         await tab.UntilAsync(
             $"{TextsOf(".card > header h3")} === 'Mill 3 Hall 1|Mill 1 Hall 1' && !!document.querySelector('.card .plot path')"
         );
-        await tab.UntilTextAsync(".card .sentence", "Vibration is 4.4 mm/s, usually 2 to 2.3 mm/s.");
+        await tab.UntilTextAsync(".card .sentence", $"{Reason}.");
 
         Assert.Equal("Bearing, known from gw-1", await tab.TextAsync(".card .headline"));
         Assert.Equal("I'm on it|Name the fault|False alarm", await tab.ReadAsync(TextsOf(".card:first-child .three button")));
@@ -178,7 +183,13 @@ public class OverviewTests(Chromium chromium)
 
     private static async Task BreakAsync(MqttSession agent, string id, LiveState state)
     {
-        var alarm = new LiveAlarm($"{state.Device}: bearing for 30 s", "major", OpenPage.Noon, "class", [new("vib mean", 4.4, [2, 2.3])])
+        var alarm = new LiveAlarm(
+            $"{state.Device}: bearing for 30 s",
+            "major",
+            OpenPage.Noon,
+            "class",
+            [new("vib mean", 4.4, [2, 2.3]) { Text = Reason }]
+        )
         {
             Id = "a7",
             Classes = ["ok", "bearing"],

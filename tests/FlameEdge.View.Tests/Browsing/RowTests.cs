@@ -34,16 +34,22 @@ public sealed class RowTests(Chromium chromium)
     }
 
     [Theory]
-    [InlineData("class", "worn for 30 s", "^worn since [-0-9 :]+, known from line-2$")]
-    [InlineData("class", "looks like worn, known from line-2: heat", "^looks like worn, known from line-2: heat$")]
-    [InlineData("unusual", "unusual for 5 min: heat is 9", "^unusual since [-0-9 :]+: heat is 9$")]
-    [InlineData("silent", "silent for 60 min", "^silent for 4 h$")]
-    public async Task An_alarms_text_holds_hours_later(string kind, string text, string shown)
+    [InlineData("class", "worn", null, 3.1, "^worn since [-0-9 :]+, known from line-2$")]
+    [InlineData("class", "looks like worn, known from line-2", "heat", null, "^looks like worn, known from line-2: heat$")]
+    [InlineData("unusual", "unusual", "heat is 9", 3.1, "^unusual since [-0-9 :]+: heat is 9$")]
+    [InlineData("silent", "silent", null, 4.1, "^silent for 4 h$")]
+    public async Task An_alarms_text_holds_hours_later(string kind, string what, string? detail, double? hours, string shown)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = text, From = "line-2" });
-        await RaiseAsync(agent, "press-1", new($"press-1: {text}", "major", TimeProvider.System.GetUtcNow().AddHours(-3.1), kind, []));
+        var cause = new LiveCause(kind, what)
+        {
+            Since = TimeProvider.System.GetUtcNow() - (hours * TimeSpan.FromHours(1)),
+            Detail = detail,
+            Classes = kind == "class" ? ["worn"] : null,
+        };
+        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = "old words", Causes = [cause], From = "line-2" });
+        await RaiseAsync(agent, "press-1", new("press-1: old words", "major", TimeProvider.System.GetUtcNow().AddHours(-3.1), kind, []));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
 
         await tab.UntilAsync("document.querySelector('.alarm h3') !== null");
@@ -75,7 +81,17 @@ public sealed class RowTests(Chromium chromium)
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
         var began = TimeProvider.System.GetUtcNow().AddHours(-3.1);
-        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = $"silent for 60 min; also {Unusual}" });
+        LiveCause[] causes =
+        [
+            new("silent", "silent") { Since = began.AddHours(-1) },
+            new("unusual", "unusual")
+            {
+                Since = began,
+                Detail = "heat is 9",
+                UsualAfterSeconds = 86_400,
+            },
+        ];
+        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = $"silent for 60 min; also {Unusual}", Causes = causes });
         var alarm = new LiveAlarm("press-1: silent for 60 min", "major", began, "silent", []) { Id = "a1" };
         await RaiseAsync(agent, "press-1", alarm with { Others = [new($"press-1: {Unusual}", "warning", began, "unusual", [])] });
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));

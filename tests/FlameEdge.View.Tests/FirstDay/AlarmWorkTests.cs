@@ -111,13 +111,12 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
         const string Classes = "[...document.querySelector('main:not([hidden]) .corrections select').options].map(one => one.text).join()";
         await tab.PressAsync("Correct a label");
         await tab.UntilAsync($"{Classes} === 'baering'");
-        await SendAsync(tab, "Rename", ("New name", "bearing"));
+        await tab.Page.TypeAsync("main:not([hidden]) [aria-label='New name']", "bearing");
+        await AskedAsync(tab, "Rename", "Rename baering to bearing?");
         await tab.UntilAsync($"{Classes} === 'bearing'");
-        await tab.PressUntilTakenAsync(() => tab.PressAsync("Undo the last answer"));
+        await AskedAsync(tab, "Undo the last answer", "Take back the answer bearing about cnc-1?");
         await tab.UntilAsync($"{Events}.includes('Taken back')");
-        await tab.PressAsync("Remove class");
-        await tab.UntilAsync("document.querySelector('main:not([hidden]) .details > .report').innerText.startsWith('This deletes all')");
-        await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove class"));
+        await AskedAsync(tab, "Remove class", "Remove the class bearing with all its labels?");
         await tab.UntilAsync($"{Classes} === ''");
     }
 
@@ -125,14 +124,16 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
     {
         await SendAsync(tab, "Pause", ("Length of the pause", "3"), ("Unit of the pause", "d"));
         await tab.UntilAsync("document.querySelector('.journal').innerText.includes('for 3 days')");
-
-        // The device's state may arrive after its journal. It redraws the buttons, which takes the question of "Remove…" away.
-        const string Buttons = "[...document.querySelectorAll('main:not([hidden]) button strong')].map(one => one.textContent)";
-        await tab.UntilAsync($"{Buttons}.includes('Resume') && !{Buttons}.includes('Repaired')");
-        await tab.PressAsync("Remove…");
-        await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove cnc-1"));
+        await AskedAsync(tab, "Remove…", "Remove cnc-1?");
+        await tab.UntilAsync("document.querySelector('#device-view').innerText.includes('No agent reports this device')");
         await tab.PressAsync("Journal");
         await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Class,Taken back,Class,Answered,Gap,Note,Acknowledged,Alarm,Limit'");
+    }
+
+    private static async Task AskedAsync(Tab tab, string button, string question)
+    {
+        await tab.PressUntilTakenAsync(() => tab.PressAsync(button));
+        Assert.Equal(question, await tab.ConfirmAsync());
     }
 
     private static async Task SendAsync(Tab tab, string button, params (string Label, string Text)[] fields)

@@ -1,4 +1,5 @@
 import { element, write } from "./dom.js";
+import { takeDraft } from "./drafts.js";
 import { askAbout } from "./question.js";
 import { isSameClass } from "./words.js";
 
@@ -27,6 +28,7 @@ addEventListener("click", event => {
  * @property [problem] What is wrong with the input. With one, nothing is sent.
  * @property send Sends the request. Returns an error text or null.
  * @property [done] A text, or a function that returns one. It is reported on success.
+ * @property [typed] The fields whose drafts it sends. They are cleared once it is sent, and filled again if an agent refuses it.
  * @property [awaits] The `{ kind, text }` of a command or answer that an agent confirms or refuses later: see `confirm`.
  */
 
@@ -57,6 +59,7 @@ export class Actions {
 
     // A refusal quotes only the start of a long command.
     if (refusal?.kind === awaited.kind && refusal.id !== awaited.refused && awaited.text.startsWith(refusal.command ?? "")) {
+      awaited.restore.forEach(restore => restore());
       this.tell(`Refused: ${refusal.why}.`, true);
       return;
     }
@@ -114,15 +117,17 @@ export class Actions {
     write(this.report, text);
   }
 
-  async #send({ send, done = "", awaits }) {
+  async #send({ send, done = "", typed = [], awaits }) {
     this.#isSending = true;
     this.tell("Sending…", false);
     const before = JSON.stringify(this.#kept);
     const refused = this.#refusal?.id;
+    const texts = typed.map(input => input.value);
     const problem = await send();
+    const restore = problem === null ? typed.map((input, at) => takeDraft(input, texts[at])) : [];
     this.#isSending = false;
     this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
-    this.#awaited = awaits && problem === null ? { ...awaits, before, refused } : null;
+    this.#awaited = awaits && problem === null ? { ...awaits, before, refused, restore } : null;
     this.confirm(this.#kept, this.#refusal);
     return problem === null;
   }

@@ -30,18 +30,18 @@ export const measured = (value, unit) => typeof value === "number" ? `${digits(v
 /** A device's states in the form of its values. They have a text in place of a number. */
 export const statesOf = row => Object.entries(row.states ?? {}).map(([name, text]) => ({ name, text }));
 
-/** A value or a state with the name and the unit that people see. A field's name may have spaces, and a feature follows it. */
+// Other features, such as the kurtosis, do not have the unit of their field.
+const withUnit = ["", " mean", " std", " min", " max", " rms", " peakToPeak"];
+
+/** A value or a state with the name and the unit that people see. */
 export function captioned(row, value) {
-  const field = Object.keys(row.shown ?? {}).filter(name => value.name === name || value.name.startsWith(`${name} `))
-    .sort((one, other) => other.length - one.length)[0];
+  const [field, shown] = Object.entries(row.shown ?? {}).find(([name, { values }]) => (values ?? [name]).includes(value.name)) ?? [];
   if (field === undefined) {
     return { ...value, label: value.name };
   }
 
-  const { name, unit } = row.shown[field];
   const feature = value.name.slice(field.length);
-  const hasUnit = /^( (mean|std|min|max|rms|peakToPeak))?$/.test(feature);
-  return { ...value, label: (name ?? field) + feature, unit: value.unit ?? (hasUnit ? unit : undefined) };
+  return { ...value, label: (shown.name ?? field) + feature, unit: value.unit ?? (withUnit.includes(feature) ? shown.unit : undefined) };
 }
 
 /** All measured values in one line. */

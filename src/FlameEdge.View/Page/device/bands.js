@@ -2,7 +2,6 @@
 
 import { units } from "../base/words.js";
 import { gapsOf } from "../charts/model.js";
-import { timeless } from "../devices/reasons.js";
 
 const colours = { class: "alarm", silent: "alarm", unusual: "warning", test: "test" };
 const modeColours = 3;
@@ -56,7 +55,7 @@ function labelBand(label, healthy) {
 }
 
 function needOf({ kind, text, silent, paused }) {
-  return kind ? { state: Object.hasOwn(colours, kind) ? colours[kind] : "alarm", text: timeless(text || kind) }
+  return kind ? { state: Object.hasOwn(colours, kind) ? colours[kind] : "alarm", text: text || kind }
     : paused ? { state: "paused", text: "paused" }
     : silent ? { state: "silent", text: "silent" }
     : { state: "", text: "" };

@@ -4,20 +4,19 @@ import { captioned, nameOf } from "../base/words.js";
 
 // Green is for the usual range, and grey for a second machine.
 const colours = [0, 1, 3, 4, 5, 6];
-const limitForm = /^(.+?) (?:above (\S+)(?: or below (\S+))?|below (\S+))$/;
 
 /** The times of a history's windows, in order. */
 export const timesOf = answer => [...answer?.windows.keys() ?? []].sort((one, other) => one - other);
 
 /** The `label` and the `unit` of a signal. A device's state has only those of the few values that it shows. */
-export const captionOf = (row, answer, name) => captioned({ shown: { ...answer?.shown, ...row.shown } }, { name });
+export function captionOf(row, answer, name) {
+  const newer = Object.entries(row.shown ?? {}).map(([field, one]) => [field, { ...one, values: answer?.shown?.[field]?.values ?? one.values }]);
+  return captioned({ shown: { ...answer?.shown, ...Object.fromEntries(newer) } }, { name });
+}
 
 /** A device's fixed limits as `{ field, side, value }`. */
-export const limitsOf = row => (row.limits ?? []).flatMap(text => {
-  const [, field, above, alsoBelow, below] = limitForm.exec(text) ?? [];
-  return [{ field, side: "above", value: Number(above) }, { field, side: "below", value: Number(alsoBelow ?? below) }]
-    .filter(limit => Number.isFinite(limit.value));
-});
+export const limitsOf = row => (row.bounds ?? []).flatMap(bounds =>
+  ["above", "below"].map(side => ({ field: bounds.field, side, value: bounds[side] })).filter(limit => Number.isFinite(limit.value)));
 
 /** The names of the signals that a limit can be compared with, the most telling first. */
 export const signalsOfLimit = ({ field, side }) =>

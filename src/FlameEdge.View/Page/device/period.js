@@ -15,7 +15,7 @@ export class Period {
   #title = element("h3");
   #from = element("input", { type: "datetime-local", step: 1 });
   #to = element("input", { type: "datetime-local", step: 1 });
-  #answers = new Answers(this.#actions, (text, more) => this.#send(text, more), text => `Sent: ${text}, from ${this.#time()}.`);
+  #answers = new Answers(this.#actions, (text, more) => this.#send(text, more), text => `Sent: ${text}, from ${this.#time()}.`, "period");
   #marked = null;
 
   element = element("section", { class: "period" }, this.#title,

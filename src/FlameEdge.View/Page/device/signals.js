@@ -1,5 +1,5 @@
 import { element, write } from "../base/dom.js";
-import { captionOf, limitsOf, signalsOfLimit } from "./lines.js";
+import { limitsOf, signalsOfLimit, timesOf } from "./lines.js";
 
 const fewest = 3;
 const most = 12;
@@ -13,14 +13,13 @@ export function urgentSignals(answer, row) {
   return [...new Set([...named, ...reasons.length > 0 && named.length > 0 ? [] : others.map(({ name }) => name)])].slice(0, fewest);
 }
 
-// Only the text of such an alarm names its fields, as in "Oil is 85 °C, above the limit of 80 °C".
+// Of a field with two limits, the one that its newest value is nearer to is broken.
 function brokenSignals(answer, row, names) {
-  const causes = [row.alarm, ...row.alarm?.others ?? []].filter(cause => cause?.kind === "limit");
-  const parts = causes.flatMap(cause => `, ${cause.text}`.split(/(?<= the limit of )/).slice(0, -1));
-  const isAbout = (part, { field, side }) => part.endsWith(`${side} the limit of `)
-    && [": ", ", ", "; ", " and ", " also "].some(before => part.includes(`${before}${captionOf(row, answer, field).label} is `));
-  return parts.flatMap(part => limitsOf(row).filter(limit => isAbout(part, limit)))
-    .flatMap(limit => signalsOfLimit(limit).find(name => names.includes(name)) ?? []);
+  const newest = answer.windows.get(timesOf(answer).at(-1))?.values;
+  const signalOf = limit => signalsOfLimit(limit).find(name => names.includes(name));
+  const excessOf = limit => (limit.side === "above" ? 1 : -1) * (newest?.[names.indexOf(signalOf(limit))] - limit.value) || 0;
+  return (row.causes ?? []).flatMap(cause => cause.fields ?? []).flatMap(field => limitsOf(row).filter(limit => limit.field === field)
+    .sort((one, other) => excessOf(other) - excessOf(one)).slice(0, 1).flatMap(limit => signalOf(limit) ?? []));
 }
 
 // The largest distance of a value from the middle of its usual range. The edge of the range is 1.

@@ -1,4 +1,5 @@
 import { element, write } from "../base/dom.js";
+import { draftKey, keepDraft } from "../base/drafts.js";
 import { isSameClass } from "../base/words.js";
 import { alike } from "./spelling.js";
 
@@ -8,6 +9,9 @@ const mostOfOthers = 8;
 
 // A first class with any other name may be a fault, so people must tick the box themselves.
 const healthy = /^(ok|healthy|normal|good|fine)$/i;
+
+/** The way back of an answer. */
+export const undoAnswer = "Undo the last answer takes it back.";
 
 /** True if people can label the windows of this alarm. */
 export const canBeAnswered = alarm => Boolean(alarm?.id) || alarm?.kind === "class" || alarm?.kind === "unusual";
@@ -27,9 +31,13 @@ export class Answers {
 
   element = element("div", { class: "answers" }, this.#buttons);
 
-  /** @param send Gets a class and `{ add, before }`, and returns an error text or null. @param done Returns the text for a sent class. */
-  constructor(actions, send, done) {
-    Object.assign(this, { actions, send, done });
+  /**
+   * @param send Gets a class and `{ add, before }`, and returns an error text or null.
+   * @param done Returns the text for a sent class.
+   * @param about Names the draft of a new class.
+   */
+  constructor(actions, send, done, about = "alarm") {
+    Object.assign(this, { actions, send, done, about });
     this.#another.addEventListener("submit", event => {
       event.preventDefault();
       this.#add(this.#field.value.trim());
@@ -40,9 +48,10 @@ export class Answers {
    * @param row The device.
    * @param classes Its classes as the alarm, the question or the history names them.
    * @param words Further buttons, each as `[answer, label, effect]`.
-   * @param shown The class that an alarm shows.
+   * @param shown The classes that an alarm names.
    */
-  show(row, classes, words, shown = null) {
+  show(row, classes, words, shown = []) {
+    keepDraft(this.#field, draftKey(row.id, this.about));
     const own = [...new Set([...classes, ...row.classLists.find(list => list.agent === row.agent)?.classes ?? []])];
     const canAdd = own.length > 0;
     const others = canAdd ? othersOf(row, own) : [];
@@ -59,12 +68,12 @@ export class Answers {
     this.#known = [...own, ...others.map(([name]) => name)];
     this.#offer(canAdd ? own[0] : null);
     this.#buttons.replaceChildren(
-      ...own.map(name => this.#button(name, name, name === shown ? "The alarm is right." : null, false)),
+      ...own.map(name => this.#button(name, name, shown.includes(name) ? "The alarm is right." : null, false)),
       ...others.map(([name, agent]) => this.#button(name, name, `Known from ${agent}.`, true)),
       ...words.map(([text, label, effect]) => this.#button(text, label, effect, false)));
   }
 
-  // The field and the box stay while the buttons change, so that typed text is not lost.
+  // The field and the box stay while the buttons change, so that the focus stays.
   #offer(first) {
     if (first === this.#first) {
       return;
@@ -82,21 +91,20 @@ export class Answers {
     return button;
   }
 
-  async #add(name) {
+  #add(name) {
     const meant = alike(name, this.#known);
     if (name === "") {
       this.actions.tell("Type the name of the fault first, such as bearing.", true);
     } else if (meant !== undefined && name !== this.#doubted) {
       this.#doubted = name;
       this.actions.tell(`Did you mean ${meant}? Then press that. Press Add again to keep ${name}.`, true);
-    } else if (await this.actions.press(this.#actionOf(name, true))) {
-      this.#field.value = "";
+    } else {
+      this.actions.press({ ...this.#actionOf(name, true), typed: [this.#field] });
     }
   }
 
   #actionOf(text, add) {
-    const wayBack = "Undo the last answer takes it back.";
-    return { wayBack, send: () => this.#send(text, add), done: () => this.done(text), awaits: { kind: "answer", text } };
+    return { wayBack: undoAnswer, send: () => this.#send(text, add), done: () => this.done(text), awaits: { kind: "answer", text } };
   }
 
   #send(text, add) {

@@ -1,8 +1,8 @@
-import { harmless } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
 import { element, randomId, write } from "../base/dom.js";
-import { command } from "../base/requests.js";
+import { draftKey, keepDraft } from "../base/drafts.js";
 import { nameOf } from "../base/words.js";
+import { acknowledge, note, noteKey, order, pause, repair } from "./orders.js";
 
 // Agents refuse longer notes, names and places.
 export const longestNote = 500;
@@ -13,12 +13,12 @@ const choice = (label, options) => element("select", { "aria-label": label },
 const isBroken = row => Boolean(row.incident) && row.incident.state !== "closed";
 const submit = label => element("button", { type: "submit" }, label);
 
-/** What people can do with a device. The fields stay while the device changes, so that typed text is not lost. */
+/** What people can do with a device. The fields stay while the device changes, so that the focus stays. */
 export class Commands {
   #row;
   #key = "";
   #note = element("input", { type: "text", maxlength: longestNote, "aria-label": "Note", placeholder: "A note for your colleagues…" });
-  #acknowledge = submit("Acknowledge");
+  #acknowledge = element("button", { type: "button" }, "Acknowledge");
   #length = element("input", { type: "number", min: 1, step: 1, value: 8, required: "", "aria-label": "Length of the pause" });
   #unit = choice("Unit of the pause", { m: "minutes", h: "hours", d: "days" });
   #fields = element("datalist", { id: `fields-${randomId()}` });
@@ -27,16 +27,16 @@ export class Commands {
   #bound = element("input", { type: "number", step: "any", required: "", "aria-label": "Limit" });
   #whom = element("p", { class: "whom" });
   #buttons = element("div", { class: "buttons" });
-  #noting = this.#form("noting", event => this.#write(event.submitter), this.#note, submit("Add note"));
+  #noting = this.#form("noting", row => note(row, this.#note), this.#note, submit("Add note"));
   #name = element("input", { type: "text", maxlength: longestName, "aria-label": "Name to show", placeholder: "A name to show…" });
-  #naming = this.#form("naming", () => this.#send(`name ${this.#name.value}`.trim()), this.#name, submit("Set name"));
+  #naming = this.#form("naming", row => describe(row, "Name", "name", this.#name), this.#name, submit("Set name"));
   #place = element("input", { type: "text", maxlength: longestName, "aria-label": "Place", placeholder: "A place, such as Hall 1…" });
-  #placing = this.#form("placing", () => this.#send(`place ${this.#place.value}`.trim()), this.#place, submit("Set place"));
+  #placing = this.#form("placing", row => describe(row, "Place", "place", this.#place), this.#place, submit("Set place"));
 
   element = element("div", { class: "commands" }, this.#whom, element("div", { class: "forms" },
     this.#noting,
-    this.#form("pausing", () => this.#pause(), this.#length, this.#unit, submit("Pause")),
-    this.#form("limiting", () => this.#limit(), this.#field, this.#fields, this.#side, this.#bound, submit("Set limit")),
+    this.#form("pausing", row => pause(row, "Pause", this.#length.valueAsNumber + this.#unit.value), this.#length, this.#unit, submit("Pause")),
+    this.#form("limiting", row => this.#limit(row), this.#field, this.#fields, this.#side, this.#bound, submit("Set limit")),
     this.#naming, this.#placing), this.#buttons);
 
   /** @param hasPage Whether to lead to the device's own page. */
@@ -44,6 +44,7 @@ export class Commands {
     this.actions = actions;
     this.hasPage = hasPage;
     this.#unit.value = "h";
+    this.#acknowledge.addEventListener("click", () => actions.press(acknowledge(this.#row, "Acknowledge", this.#note)));
     this.#side.addEventListener("change", () => this.#bound.disabled = this.#side.value === "off");
   }
 
@@ -53,6 +54,8 @@ export class Commands {
     const key = JSON.stringify([Boolean(row.isGroup), Boolean(row.paused), needsPerson, isBroken(row), row.successor]);
     this.#row = row;
     this.#offerFields(row);
+    keepDraft(this.#note, noteKey(row));
+    [this.#field, this.#bound, this.#name, this.#place].forEach(input => keepDraft(input, draftKey(row.id, input.ariaLabel)));
     if (key === this.#key) {
       return;
     }
@@ -82,60 +85,39 @@ export class Commands {
       element("strong", {}, "Last hours"), element("span", {}, "Shows its signals, states and journal."));
     this.#buttons.replaceChildren(...[
       this.hasPage && !isGroup && chart,
-      (isGroup || paused) && this.#button("Resume", "Ends a pause at once.", () => this.#send("resume")),
-      successor && this.#button(`Continue as ${successor}`, "Hands over its name, limits and history.", () => this.#send(`successor ${successor}`)),
-      isBroken(this.#row) && this.#button("Repaired", "Closes the incident.", () => this.#send("repaired")),
-      this.#button("Test alarm", "Raises an alarm for a short time.", () => this.#send("test")),
-      !isGroup && this.#button("Remove…", "For a device that is gone.", () => this.#askToRemove()),
+      (isGroup || paused) && this.#button(row => order(row, "Resume", "resume", { effect: "Ends a pause at once." })),
+      successor && this.#button(row => order(row, `Continue as ${successor}`, `successor ${successor}`, {
+        verb: "Replace", target: `${nameOf(row)} by ${successor}`, effect: "Hands over its name, limits and history.", wayBack: null,
+      })),
+      isBroken(this.#row) && this.#button(row => repair(row, this.#note)),
+      this.#button(row => order(row, "Test alarm", "test", { verb: "Test", effect: "Raises an alarm for a short time." })),
+      !isGroup && this.#button(row => order(row, "Remove…", "forget", {
+        verb: "Remove", effect: "Deletes its history and what is usual for it. It returns if it sends again.", wayBack: null,
+      })),
     ].filter(Boolean));
   }
 
-  #askToRemove() {
-    const effect = "Deletes its history and what is usual for it. It returns if it sends again.";
-    const keep = this.#button("Keep it", "Changes nothing.", () => {
-      this.#showButtons();
-      this.#buttons.lastChild.focus();
-    });
-    this.actions.move();
-    this.#buttons.replaceChildren(keep, this.#button(`Remove ${nameOf(this.#row)}`, effect, () => this.#send("forget")));
-    keep.focus();
+  #limit(row) {
+    const text = `limit ${this.#field.value.trim()} ${this.#side.value} ${this.#bound.disabled ? "" : this.#bound.value}`.trim();
+    return order(row, "Limit", text, { typed: [this.#field, this.#bound] });
   }
 
-  async #write(button) {
-    const text = this.#note.value.trim();
-    const word = button === this.#acknowledge ? "acknowledge" : "note";
-    if (word === "note" && text === "") {
-      this.actions.tell("Type the note first.", true);
-    } else if (await this.#send(`${word} ${text}`.trim(), word)) {
-      this.#note.value = "";
-    }
-  }
-
-  #pause() {
-    return this.#send(`pause ${this.#length.valueAsNumber}${this.#unit.value}`);
-  }
-
-  #limit() {
-    return this.#send(`limit ${this.#field.value.trim()} ${this.#side.value} ${this.#bound.disabled ? "" : this.#bound.value}`.trim());
-  }
-
-  #send(text, words = text) {
-    const done = `Sent: ${words}. The row changes when the agent has done it.`;
-    return this.actions.press({ wayBack: harmless, send: () => command(this.#row.id, text), done, awaits: { kind: "command", text } });
-  }
-
-  #button(label, effect, press) {
+  // An action is declared at the press, with the row and the note of that moment.
+  #button(actionOf) {
+    const { label, effect } = actionOf(this.#row);
     const button = element("button", { type: "button" }, element("strong", {}, label), element("span", {}, effect));
-    button.addEventListener("click", press);
+    button.addEventListener("click", () => this.actions.press(actionOf(this.#row)));
     return button;
   }
 
-  #form(name, send, ...parts) {
+  #form(name, actionOf, ...parts) {
     const form = element("form", { class: name, autocomplete: "off" }, ...parts);
     form.addEventListener("submit", event => {
       event.preventDefault();
-      send(event);
+      this.actions.press(actionOf(this.#row));
     });
     return form;
   }
 }
+
+const describe = (row, label, word, input) => order(row, label, `${word} ${input.value}`.trim(), { typed: [input] });

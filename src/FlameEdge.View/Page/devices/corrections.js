@@ -1,6 +1,7 @@
-import { harmless } from "../base/actions.js";
 import { element, randomId } from "../base/dom.js";
-import { command } from "../base/requests.js";
+import { draftKey, keepDraft } from "../base/drafts.js";
+import { nameOf } from "../base/words.js";
+import { order } from "./orders.js";
 import { alike } from "./spelling.js";
 
 // Agents refuse longer names.
@@ -10,7 +11,6 @@ const longestClass = 40;
 export class Corrections {
   #row;
   #known = [];
-  #warned = "";
   #class = element("select", { "aria-label": "Class" });
   #name = element("input", { type: "text", maxlength: longestClass, required: "", "aria-label": "New name", placeholder: "new name" });
   #remove = element("button", { type: "button" }, "Remove class");
@@ -23,9 +23,9 @@ export class Corrections {
 
   constructor(actions) {
     this.actions = actions;
-    this.#undo.addEventListener("click", () => this.#send("undo", "Sent: undo."));
+    this.#undo.addEventListener("click", () => actions.press(undo(this.#row)));
     this.#remove.addEventListener("click", () =>
-      this.#change({ remove: this.#class.value }, `This deletes all labels of ${this.#class.value} on all gateways.`));
+      this.#change("Remove", { remove: this.#class.value }, { target: `the class ${this.#class.value} with all its labels`, wayBack: null }));
     this.#form.addEventListener("submit", event => {
       event.preventDefault();
       this.#rename(this.#class.value, this.#name.value.trim());
@@ -35,6 +35,7 @@ export class Corrections {
   update(row) {
     const known = row.classLists.find(list => list.agent === row.agent)?.classes ?? [];
     this.#row = row;
+    keepDraft(this.#name, draftKey(row.id, "class"));
     if (JSON.stringify(known) !== JSON.stringify(this.#known)) {
       const chosen = this.#class.value;
       this.#known = known;
@@ -46,24 +47,23 @@ export class Corrections {
   #rename(from, to) {
     const others = this.#known.filter(name => name !== from);
     const meant = alike(to, others);
-    const warning = others.includes(to) ? `This merges ${from} into ${to} for good.` : meant && `Did you mean ${meant}? ${to} is new.`;
-    this.#change({ rename: from, to, new: true }, warning);
+    this.#change(others.includes(to) ? "Merge" : "Rename", { rename: from, to, new: true }, {
+      target: `${from} ${others.includes(to) ? "into" : "to"} ${to}`,
+      effect: meant && !others.includes(to) ? `Did you mean ${meant}? ${to} is new.` : null,
+      wayBack: others.includes(to) ? null : "You can rename it again.",
+      typed: [this.#name],
+    });
   }
 
-  #change(change, warning) {
-    if (warning && warning !== this.#warned) {
-      this.#warned = warning;
-      this.actions.move();
-      this.actions.tell(`${warning} Press again to go on.`, true);
-    } else {
-      this.#send(JSON.stringify({ ...change, id: randomId() }), "Sent to all gateways with this dataset.");
-    }
+  #change(label, change, more) {
+    this.actions.press(order(this.#row, label, JSON.stringify({ ...change, id: randomId() }), {
+      reach: `It changes the labels of ${this.#row.dataset} on all gateways.`, done: "Sent to all gateways with this dataset.", ...more,
+    }));
   }
+}
 
-  async #send(text, done) {
-    const send = () => command(this.#row.id, text);
-    if (await this.actions.press({ wayBack: harmless, send, done, awaits: { kind: "command", text } })) {
-      this.#warned = "";
-    }
-  }
+// The agent keeps only the last answer of a device, and its state names that only until a restart.
+function undo(row) {
+  const last = row.answer && !row.answer.undone ? `the answer ${row.answer.class}` : "the last answer";
+  return order(row, "Take back", "undo", { target: `${last} about ${nameOf(row)}`, reach: null, wayBack: null });
 }

@@ -7,7 +7,8 @@ import { Answers, canBeAnswered } from "./answers.js";
 import { Commands } from "./commands.js";
 import { Corrections } from "./corrections.js";
 import { factList, factsOf, numberTable, reasonTable, valueList } from "./facts.js";
-import { alarmOf, questionOf } from "./reasons.js";
+import { answerAlarm } from "./orders.js";
+import { alarmOf, classesOf, pendingOf, questionOf } from "./reasons.js";
 
 const movesButtons = ["question", "alarm"];
 const usual = ["usual", "This is usual", "Raises no alarm again."];
@@ -24,8 +25,8 @@ export class Details {
   #commands;
   #corrections = new Corrections(this.#actions);
   #title = element("h3");
-  #alarm = new Answers(this.#actions, (text, more) => this.#answer(text, "alarm", more), text => `Sent: this is ${text}.`);
-  #question = new Answers(this.#actions, (text, more) => this.#answer(text, "question", more), text => `Sent: it was ${text}.`);
+  #alarm = new Answers(this.#actions, (text, more) => answerAlarm(this.#row, text, more), text => `Sent: this is ${text}.`);
+  #question = new Answers(this.#actions, (text, more) => this.#answer(text, more), text => `Sent: it was ${text}.`, "question");
   #sections = {
     alarm: element("section", { class: "alarm" }, this.#title, this.#add("alarm", "cause"), this.#alarm.element),
     question: element("section", { class: "question" }, this.#add("question", "cause"), this.#question.element),
@@ -98,7 +99,7 @@ export class Details {
     write(this.#title, alarm ? `${nameOf(row)}: ${alarmOf(row)}` : "");
     this.#alarm.element.hidden = !takesAnswers;
     if (takesAnswers) {
-      this.#alarm.show(row, alarm.classes ?? [], row.text.includes("answer 'unusual'") ? [usual, unusual] : [usual], alarm.kind === "class" ? row.class : null);
+      this.#alarm.show(row, alarm.classes ?? [], pendingOf(row)?.usualAfterSeconds ? [usual, unusual] : [usual], classesOf(row));
     }
   }
 
@@ -115,8 +116,8 @@ export class Details {
     }
   }
 
-  #answer(text, about, more) {
-    return answer(this.#row.id, text, { [about]: this.#row[about], ...more });
+  #answer(text, more) {
+    return answer(this.#row.id, text, { question: this.#row.question, ...more });
   }
 
   // A change may still be going on, so its period is not marked.

@@ -47,7 +47,7 @@ export class Fleet {
 
     const alarmed = [];
     for (const row of rows) {
-      if (row.condition === "alarm" && earlier.get(row.id)?.condition !== "alarm") {
+      if (row.condition === "alarm" && !row.covered && earlier.get(row.id)?.condition !== "alarm") {
         alarmed.push(row);
       }
 
@@ -97,8 +97,10 @@ export class Fleet {
     return [...this.#rows.values()].filter(row => filter.holds(row)).sort(compare).map(row => row.id);
   }
 
+  // `machines` gives the present devices of the row's dataset at its agent.
   #put(row) {
-    this.#rows.set(row.id, { ...row, classLists: this.#classes.get(row.dataset) ?? [] });
+    const machines = () => [...this.rows].filter(other => !other.isGroup && placeOf(other) === placeOf(row));
+    this.#rows.set(row.id, { ...row, machines, classLists: this.#classes.get(row.dataset) ?? [] });
   }
 
   // The id "all" is a group only if its dataset has other devices. A dataset's only device uses the same topics.

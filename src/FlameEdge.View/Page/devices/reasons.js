@@ -2,25 +2,38 @@
 
 import { clock, duration, units } from "../base/words.js";
 
-// An alarm's text contains how long its cause had lasted when the alarm began.
-const lasted = / for (\d+) (s|min|h|days)(?=$|[:;,]| \()/;
-const also = "; also ";
+const remarks = { resting: " (rests until it is checked in the mode in which it began)", unchecked: " (cannot be checked at present)" };
 
-/** An alarm's text without that time. */
-export const timeless = text => text.replace(lasted, "");
+/** The alarm as it is at present, without the device. A state that is too long for its causes has only their text. */
+export const alarmOf = row => row.causes?.map(cause => causeOf(row, cause) + noticeOf(cause)).join("; also ") ?? row.text;
 
-/** The alarm as it is at present, without the device. */
-export function alarmOf(row) {
-  const causes = row.alarm ? [row.alarm, ...row.alarm.others ?? []] : [];
-  const texts = (row.text || row.alarm?.text || "").split(also);
-  const isBorrowed = row.alarm?.kind === "class" && row.from && !texts[0].includes("known from");
-  const present = texts.map((text, at) => causeOf(text, causes[at] ?? { time: row.since, kind: text.startsWith("silent") ? "silent" : "" }));
-  return present.with(0, `${present[0]}${isBorrowed ? `, known from ${row.from}` : ""}`).join(also);
+/** One cause in words. */
+export function causeOf(row, cause) {
+  const { kind, what, since, detail } = cause;
+  const time = !since ? "" : kind === "silent" ? ` for ${duration(Math.max(0, Date.now() - Date.parse(since)))}` : ` since ${clock(since)}`;
+  return `${what}${time}${lenderOf(row, cause)}${detail ? `: ${detail}` : ""}${remarkOf(cause)}`;
 }
 
-function causeOf(text, { kind, time, renewed }) {
-  const passed = Math.max(0, Date.now() - Date.parse(renewed ?? time)) || 0;
-  return text.replace(lasted, (_, number, unit) => kind === "silent" ? ` for ${duration(number * units[unit] + passed)}` : ` since ${clock(time)}`);
+/** Why a cause is not found at present; empty if it is. */
+export const remarkOf = cause => Object.hasOwn(remarks, cause.state ?? "") ? remarks[cause.state] : "";
+
+/** Names the agent whose model has found a class. A class that no label has confirmed here has it in its own words. */
+export const lenderOf = (row, cause) => row.from && cause?.classes?.includes(cause.what) ? `, known from ${row.from}` : "";
+
+/** The classes that an alarm names. */
+export const classesOf = row => row.causes?.flatMap(cause => cause.classes ?? []) ?? [];
+
+/** The cause that becomes usual by itself, or waits for an answer; undefined for none. */
+export const pendingOf = row => row.causes?.find(cause => cause.usualAfterSeconds || cause.needsAnswer);
+
+const noticeOf = ({ usualAfterSeconds, needsAnswer }) =>
+  usualAfterSeconds ? `; counts as usual after ${duration(usualAfterSeconds * units.s)} unless you answer 'unusual'`
+  : needsAnswer ? "; too large to become usual, so it waits for an answer" : "";
+
+// The named fault stands before the causes, unless one of them is that fault.
+function faultOf(row) {
+  const fault = row.incident?.state === "closed" ? null : row.incident?.fault;
+  return fault && !classesOf(row).includes(fault) ? fault : "";
 }
 
 /** A question as people read it. */
@@ -32,8 +45,11 @@ function learningOf(row) {
   return `learns what is usual${left >= 2 * units.min ? `, ${duration(left)} left` : ""}`;
 }
 
-/** The last note in quotes; empty if it is about an earlier alarm. */
-export const noteOf = ({ note, alarm, incident, acknowledged, since }) => note && note.time >= (alarm && incident?.since || alarm?.time || acknowledged || since) ? `“${note.text}”` : "";
+/** The last note in quotes, after its author; empty if it is about an earlier alarm. */
+export function noteOf({ note, alarm, incident, acknowledged, since }) {
+  const start = (incident?.state === "closed" ? null : incident?.since) ?? alarm?.time ?? acknowledged ?? since;
+  return note && note.time >= start ? `${note.by ? `${note.by}: ` : ""}“${note.text}”` : "";
+}
 
 const uncheckedOf = row => row.unchecked?.length > 0 ? `not checked: no value of ${row.unchecked.join(", ")}` : "";
 
@@ -45,7 +61,7 @@ export function whyOf(row) {
   }
 
   switch (row.condition) {
-    case "alarm": return [alarmOf(row), noteOf(row), question].filter(Boolean).join(" · ");
+    case "alarm": return [faultOf(row), alarmOf(row), noteOf(row), question].filter(Boolean).join(" · ");
     case "lost": return `${row.agent} ${row.isInDoubt ? "has not reported yet" : "is lost"}`;
     case "paused": return `until ${clock(row.paused)}`;
     case "ok": return (row.incident?.state === "resting" ? `${row.incident.headline}; now ${row.ended?.text}` : "") || question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));

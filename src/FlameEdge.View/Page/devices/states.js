@@ -23,9 +23,9 @@ export const states = {
 /** What the list can be limited to. A device may belong to several. */
 export const conditions = {
   all: { label: "devices", one: "device", holds: () => true },
-  alarm: { label: "alarms", one: "alarm", holds: row => row.condition === "alarm" },
+  alarm: { label: "alarms", one: "alarm", holds: row => row.condition === "alarm" && !row.covered },
   question: { label: "questions", one: "question", holds: row => Boolean(row.question) },
-  silent: { label: "silent", one: "silent", holds: row => row.condition === "silent" || (row.condition === "alarm" && row.alarm?.kind === "silent") },
+  silent: { label: "silent", one: "silent", holds: isSilent },
   unknown: { label: "unknown", one: "unknown", holds: row => row.condition === "lost" },
   unusual: { label: "unusual", one: "unusual", holds: isUnusual },
   paused: { label: "paused", one: "paused", holds: row => row.condition === "paused" },
@@ -81,6 +81,10 @@ export function compare(one, other) {
 
 const severityOf = row => Math.max(0, severities.indexOf(row.alarm?.severity));
 const ageOf = row => row.alarm?.time ?? row.since ?? "";
+
+function isSilent(row) {
+  return row.condition === "silent" || (row.condition === "alarm" && (row.silent || row.alarm?.kind === "silent"));
+}
 
 function isLearning(row) {
   return row.condition === "ok" && Boolean(row.learningUntil);

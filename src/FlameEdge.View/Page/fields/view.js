@@ -38,7 +38,10 @@ export class FieldsView {
     const { answer, problem } = await fields(change);
     if (answer) {
       this.#show(answer);
-      this.#buttons.get(`${change?.dataset}/${change?.field}`)?.focus();
+
+      // A further Enter after Set must not leave the field out.
+      const button = this.#buttons.get(`${change?.dataset}/${change?.field}`);
+      (change?.shown ? button?.parentElement.querySelector(".caption button") : button)?.focus();
     }
 
     return problem;
@@ -57,7 +60,8 @@ export class FieldsView {
       ...leftOut.length > 0 ? [section("Also left out", "These belong to none of the datasets.", reasonsOf(leftOut))] : []);
   }
 
-  #row(agent, dataset, { name, why }) {
+  #row(agent, dataset, field) {
+    const { name, why } = field;
     const devices = () => [...this.fleet.rows].filter(row => row.agent === agent && row.dataset === dataset);
     const isOut = why !== null;
     const label = isOut ? "Add" : "Leave out";
@@ -67,10 +71,12 @@ export class FieldsView {
     button.setAttribute("aria-label", `${label} ${name}`);
     this.#buttons.set(`${dataset}/${name}`, button);
     return element("li", { class: isOut ? "field out" : "field" },
-      element("strong", {}, name), element("span", {}, isOut ? `Left out: ${why}` : "Watched"), button,
-      isOut ? null : captionForm(devices, name, this.#actions));
+      element("strong", {}, name), element("span", {}, isOut ? `Left out: ${why}` : watchedAs(field.shown)), button,
+      isOut ? null : captionForm(dataset, field, this.#actions, shown => this.#send({ dataset, field: name, shown }), devices));
   }
 }
+
+const watchedAs = shown => `Watched${shown?.name ? ` as ${shown.name}` : ""}${shown?.unit ? `, in ${shown.unit}` : ""}`;
 
 const section = (title, text, rows) =>
   element("section", {}, element("h3", {}, title), element("p", {}, text), element("ul", { role: "list" }, ...rows));

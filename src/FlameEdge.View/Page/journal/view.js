@@ -17,7 +17,7 @@ export class JournalView {
   #news = "";
   #drawn = "";
   #spans = element("fieldset", { class: "spans" }, element("legend", { class: "unseen" }, "Time"));
-  #words = element("input", { type: "search", autocomplete: "off", spellcheck: "false", placeholder: "device, event, person or text" });
+  #words = element("input", { type: "search", autocomplete: "off", spellcheck: "false", placeholder: "device, place, event, person or text" });
   #shown = element("span");
   #all = element("a", {}, "Show all devices");
   #problems = element("p", { class: "report problem", role: "status" });
@@ -86,7 +86,7 @@ export class JournalView {
   #draw() {
     const { all, problems } = this.#entries;
     const words = this.#words.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const found = (all ?? []).filter(entry => words.every(word => searched(entry).includes(word)));
+    const found = (all ?? []).filter(entry => words.every(word => this.#searched(entry).includes(word)));
     const shown = found.slice(0, this.#most);
     const drawn = JSON.stringify(shown);
     if (drawn !== this.#drawn) {
@@ -99,6 +99,13 @@ export class JournalView {
     write(this.#shown, all === null ? problems.length > 0 ? "" : "Asking the agents…" : this.#summary(shown.length));
   }
 
+  // An entry has the name that its device had at that time.
+  #searched(entry) {
+    const { agent, dataset, device, name, text } = entry;
+    const row = this.fleet.get(`${agent}/${dataset}/${device}`);
+    return [device, name, row?.name, row?.place, agent, dataset, titleOf(entry), text].join(" ").toLowerCase();
+  }
+
   #summary(shown) {
     const { all, cutAt } = this.#entries;
     const row = this.fleet.get(this.#device);
@@ -109,5 +116,3 @@ export class JournalView {
       : `${count(shown)} of ${count(all.length)} entries${whose} shown, the newest first.${cut}`;
   }
 }
-
-const searched = entry => [entry.name ?? entry.device, entry.agent, entry.dataset, titleOf(entry), entry.text].join(" ").toLowerCase();

@@ -2,7 +2,7 @@ import { element, write } from "../base/dom.js";
 import { count, units } from "../base/words.js";
 import { compare } from "../devices/states.js";
 import { Card } from "./card.js";
-import { isOpen } from "./incident.js";
+import { needsCard } from "./incident.js";
 
 // Each card asks an agent for its chart, so a storm of alarms is shown in steps.
 const step = 6;
@@ -44,7 +44,7 @@ export class Cards {
     const ids = [...new Set([...held, ...sorted.slice(0, this.#most)])].slice(0, this.#most + step);
     this.#arrange(ids, fleet);
     this.#cards.forEach((card, id) => card.update(fleet.get(id), fleet));
-    const hidden = rows.filter(row => isOpen(row) && !this.#cards.has(row.id)).length;
+    const hidden = rows.filter(row => needsCard(row) && !this.#cards.has(row.id)).length;
     this.#more.hidden = hidden === 0;
     write(this.#more, `Show more incidents (${count(hidden)})`);
   }

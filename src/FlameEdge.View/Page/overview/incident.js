@@ -1,17 +1,15 @@
 // What a card says about an incident.
 
-import { captioned, clock, digits, duration, measured, valueName } from "../base/words.js";
-import { alarmOf, noteOf } from "../devices/reasons.js";
-
-// The text of these causes is a whole sentence, which is too long for a headline.
-const headlines = { limit: "Past its limit", state: "Reports a fault", test: "Test alarm" };
-
-const notice = /; counts as usual after (.+?) unless you answer 'unusual'|; too large to become usual, so it waits for an answer/;
+import { clock, digits, duration, measured, units, valueName } from "../base/words.js";
+import { causeOf, lenderOf, noteOf, pendingOf, remarkOf } from "../devices/reasons.js";
 
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** True if a device needs a card. */
+/** True if a device has an alarm or an open incident. */
 export const isOpen = row => row.condition === "alarm" || Boolean(row.alarm) || (Boolean(row.incident) && row.incident.state !== "closed");
+
+/** True if a device needs a card of its own, because that of its group does not stand for it. */
+export const needsCard = row => isOpen(row) && !row.covered;
 
 /** When the incident began. */
 export const startOf = row => (row.alarm?.kind === "test" ? null : row.incident?.since) ?? row.alarm?.time ?? row.since;
@@ -24,18 +22,19 @@ export function lengthOf(row) {
 
 /** The fault in a few words. */
 export function headlineOf(row) {
+  const { incident, causes } = row;
+  const head = incident && (incident.fault ?? incident.cause ?? incident.headline);
   if (!isOpen(row)) {
-    return row.incident ? `Closed: ${headOf(row.incident.headline)}` : "No open incident";
+    return incident ? `Closed: ${head}` : "No open incident";
   }
 
-  const kind = row.alarm?.kind;
-  const head = headOf((kind === "test" ? null : row.incident?.headline) ?? (kind === "class" ? row.class : null) ?? alarmOf(row));
-  if (kind === "test" || (Object.hasOwn(headlines, kind ?? "") && head.includes(" is "))) {
-    return headlines[kind];
+  if (row.alarm?.kind === "test") {
+    return "Test alarm";
   }
 
-  const isBorrowed = kind === "class" && row.from && !head.includes("known from");
-  return `${capital(head) || "Alarm"}${isBorrowed ? `, known from ${row.from}` : ""}`;
+  // A group has no incident, and an alarm of the whole dataset may follow one that is closed.
+  const shown = (incident?.state === "closed" ? null : head) ?? causes?.[0]?.what ?? "alarm";
+  return capital(shown) + lenderOf(row, causes?.find(cause => cause.what === shown));
 }
 
 /** What the machine shows, in one sentence with units. */
@@ -49,27 +48,32 @@ export function sentenceOf(row) {
     return isOpen(row) ? `${ended} The incident rests until the machine can be checked again.`.trim() : ended;
   }
 
-  const [first, ...rest] = alarmOf(row).replace(notice, "").split("; also ");
-  const reason = row.alarm?.kind === "class" ? row.alarm.because?.[0] : undefined;
-  const own = reason ? reasonOf(row, reason) : first.replace(/^unusual[^:]*(:\d\d)?: /, "").replace(/^silent (?=for|since)/, "Silent ");
-  return `${[own, ...rest].join("; also ").replaceAll(" mean is ", " is ")}.`;
+  const [first, ...others] = row.causes ?? [];
+  return `${first ? [firstOf(row, first), ...others.map(cause => causeOf(row, cause))].join("; also ") : row.text}.`;
 }
 
 /** Whether the incident is taken, what happens if it is not, and the last note. */
 export function handlingOf(row) {
-  const [said, accepted] = (row.condition === "alarm" && !row.acknowledged ? notice.exec(row.text) : null) ?? [];
+  const { usualAfterSeconds, needsAnswer } = (row.acknowledged ? null : pendingOf(row)) ?? {};
   return [
     row.acknowledged && isOpen(row) ? `Taken${row.acknowledgedBy ? ` by ${row.acknowledgedBy}` : ""} at ${clock(row.acknowledged)}` : "",
-    accepted ? `It counts as usual after ${accepted}, unless you take it or name it.` : "",
-    said && !accepted ? "The change is too large to become usual. It waits for your answer." : "",
+    usualAfterSeconds ? `It counts as usual after ${duration(usualAfterSeconds * units.s)}, unless you take it or name it.` : "",
+    needsAnswer ? "The change is too large to become usual. It waits for your answer." : "",
     noteOf(row),
   ].filter(Boolean).join(" · ");
 }
 
-const headOf = text => text.split(/: |; /, 1)[0].replace(/ (for|since) \d.*$/, "");
+// The headline has named the first cause already.
+function firstOf(row, cause) {
+  const reason = cause.kind === "class" && row.alarm?.kind === "class" ? row.alarm.because?.[0] : undefined;
+  if (reason || (cause.kind === "unusual" && cause.detail)) {
+    return (reason ? reasonOf(reason) : cause.detail) + remarkOf(cause);
+  }
 
-function reasonOf(row, reason) {
-  const { label, unit } = captioned(row, { name: reason.value, unit: reason.unit });
-  const usual = reason.usual?.length === 2 ? `, usually ${digits(reason.usual[0])} to ${measured(reason.usual[1], unit)}` : "";
-  return reason.text ?? `${valueName(label)} is ${measured(reason.is, unit)}${usual}`;
+  return cause.kind === "silent" ? capital(causeOf(row, cause)) : causeOf(row, cause);
+}
+
+function reasonOf({ text, value, is, usual, unit }) {
+  const range = usual?.length === 2 ? `, usually ${digits(usual[0])} to ${measured(usual[1], unit)}` : "";
+  return text ?? `${valueName(value)} is ${measured(is, unit)}${range}`;
 }

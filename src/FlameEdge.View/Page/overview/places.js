@@ -1,6 +1,6 @@
 import { element, write } from "../base/dom.js";
 import { count, nameOf, several } from "../base/words.js";
-import { isOpen } from "./incident.js";
+import { needsCard } from "./incident.js";
 import { Tile } from "./tile.js";
 import { Week } from "./week.js";
 
@@ -74,7 +74,7 @@ export class Places {
 
   #sectionOf(place, places, rows, tiles) {
     const section = this.#sections.get(place) ?? newSection();
-    const open = rows.filter(isOpen).length;
+    const open = rows.filter(needsCard).length;
     write(section.title, place || (places > 1 ? "Without a place" : "Machines"));
     write(section.counts, `${several(rows.length, "machine")}${open > 0 ? `, ${several(open, "incident")}` : ""}`);
     arrange(section.list, tiles);

@@ -2,8 +2,9 @@ import { linkTo, save } from "../base/address.js";
 import { element, write } from "../base/dom.js";
 import { count, several } from "../base/words.js";
 import { hasWords } from "../devices/filter.js";
+import { hasNote } from "../devices/orders.js";
 import { Cards } from "./cards.js";
-import { isOpen } from "./incident.js";
+import { needsCard } from "./incident.js";
 import { Places } from "./places.js";
 
 const drawEvery = 500;
@@ -66,10 +67,10 @@ export class OverviewView {
     const found = all.filter(row => hasWords(row, this.#words.value));
     const counts = this.fleet.counts();
     const isGone = this.#linked !== "" && all.length > 0 && this.fleet.get(this.#linked) === undefined;
-    write(this.#title, titleOf(all.filter(isOpen).length, counts, this.fleet.isHeard));
+    write(this.#title, titleOf(all.filter(needsCard).length, counts, this.fleet.isHeard));
     write(this.#missing, isGone ? `No agent reports the device ${this.#linked} of this link. The journal has its alarms.` : "");
     this.#showCounts(counts, found.filter(row => !row.isGroup).length);
-    this.#cards.show(found.filter(row => isOpen(row) || row.id === this.#linked), this.fleet, this.#linked, isWanted);
+    this.#cards.show(found.filter(row => needsCard(row) || hasNote(row) || row.id === this.#linked), this.fleet, this.#linked, isWanted);
     this.#places.show(found.filter(row => !row.isGroup), all);
   }
 
