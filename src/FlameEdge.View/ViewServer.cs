@@ -155,6 +155,7 @@ internal sealed class ViewServer : IAsyncDisposable
         app.MapPost("/api/answer", posts.AnswerAsync);
         app.MapPost("/api/command", posts.CommandAsync);
         app.MapPost("/api/label", posts.LabelAsync);
+        app.MapGet("/api/spectrum", new DeviceSpectra(board, client, requests).SendAsync).AllowViewers();
         app.MapGet("/api/history", new DeviceHistories(board, client, requests, time).SendAsync).AllowViewers();
         app.MapGet(
                 "/api/journal",

@@ -289,6 +289,13 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             cancellationToken
         );
 
+    /// <summary>Reads the spectrum of each axis of a device's last burst, for the web page.</summary>
+    internal IAsyncEnumerable<System.Text.Json.JsonElement> ReadSpectrumAsync(LiveDevice device, CancellationToken cancellationToken) =>
+        StreamAsync(
+            (session, token) => new DeviceHistory(session.Session.Live, device.Key, Options.Timeout, _time).ReadSpectrumAsync(token),
+            cancellationToken
+        );
+
     private static Func<FlameEdgeClientOptions> Fixed(FlameEdgeClientOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

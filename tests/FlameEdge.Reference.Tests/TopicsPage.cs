@@ -29,6 +29,17 @@ internal static class TopicsPage
         ["classes"] = "Classes that an answer can name. Only the last message has them.",
     };
 
+    private static readonly string[][] s_spectrumFields =
+    [
+        ["`id`, `part`, `parts`", "As in a history. If the agent has no burst of the device, its only message has nothing else."],
+        ["`field`, `time`, `rateHz`", "The axis, the time of the burst, and its sample rate."],
+        ["`rpm`, `outer`, `inner`", "The speed, and the orders of both races. `null` if unknown."],
+        ["`race`", "`outer` or `inner` if the burst has the lines of that race; otherwise `null`."],
+        ["`spectrum`", "Up to 256 levels in dB, from 0 Hz to half the rate. Their mean power within a band is that band's power."],
+        ["`usual`", "The usual range of each of the 16 bands, in dB. Empty while the device learns."],
+        ["`envelope`, `envelopeHz`", "256 heights of the envelope's spectrum as multiples of its floor, from 0 Hz to `envelopeHz`."],
+    ];
+
     // The words of the field `event`; CanoeEvent has one class for all.
     private static readonly (string Event, string Meaning, string Fields)[] s_canoeEvents =
     [
@@ -152,6 +163,9 @@ internal static class TopicsPage
         json.Write(typeof(LiveEarlierState), "History: states", 4);
         json.Write(typeof(LiveLabel), "History: labels", 4);
         json.Write(typeof(LiveFalseAlarm), "History: false alarms", 4);
+        page.Heading(3, "Spectrum");
+        page.Paragraph("An answer to the command `spectrum`: the last burst of a vibration, with one message for each axis.");
+        page.Table(["field", "meaning"], s_spectrumFields);
         json.Write(typeof(JournalPage), "Journal", 3);
     }
 }

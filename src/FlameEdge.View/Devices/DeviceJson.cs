@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.View.Serving;
 
@@ -14,4 +15,5 @@ namespace FlameEdge.View.Devices;
 [JsonSerializable(typeof(IReadOnlyList<ClassRow>))]
 [JsonSerializable(typeof(IReadOnlyList<DeviceRow>))]
 [JsonSerializable(typeof(LabelRequest))]
+[JsonSerializable(typeof(List<JsonElement>))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

@@ -66,6 +66,9 @@ internal sealed record DeviceRow
 
     public IReadOnlyList<LiveLimit>? Bounds { get; init; }
 
+    /// <inheritdoc cref="LiveState.Bearing"/>
+    public LiveBearing? Bearing { get; init; }
+
     public IReadOnlyList<string>? Unchecked { get; init; }
 
     public DateTimeOffset? Acknowledged { get; init; }
@@ -123,6 +126,7 @@ internal sealed record DeviceRow
             Bounds = device.State.Bounds,
             States = device.State.States,
             Limits = device.State.Limits,
+            Bearing = device.State.Bearing,
             Unchecked = device.State.Unchecked,
             Acknowledged = device.State.Acknowledged,
             AcknowledgedBy = device.State.AcknowledgedBy,

@@ -30,7 +30,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var parts = await GatherAsync(span, cancellationToken).ConfigureAwait(false);
+        var parts = await GatherAsync(CommandOf(span), cancellationToken).ConfigureAwait(false);
         // The names are JSON strings, so none is null.
         string[] names = [.. parts[0].GetProperty("values").EnumerateArray().Select(static name => name.GetString()!)];
         var usual = RangesOf(names, parts[0].GetProperty("usual"));
@@ -61,6 +61,16 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
                 Hours = WholeOf(parts[0], "hours"),
                 Days = WholeOf(parts[0], "days"),
             };
+        }
+    }
+
+    /// <summary>The parts of the reply to the command <c>spectrum</c>, one for each axis.</summary>
+    /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
+    public async IAsyncEnumerable<JsonElement> ReadSpectrumAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        foreach (var part in await GatherAsync($"spectrum {_mark}", cancellationToken).ConfigureAwait(false))
+        {
+            yield return part;
         }
     }
 
@@ -113,7 +123,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static int? WholeOf(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetInt32(out var whole) ? whole : null;
 
-    private async Task<IReadOnlyList<JsonElement>> GatherAsync(TimeSpan span, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<JsonElement>> GatherAsync(string command, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
         var parts = new SortedDictionary<int, JsonElement>();
@@ -123,7 +133,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         try
         {
             // Subscribes before it sends the command.
-            await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(span, token)).ConfigureAwait(false);
+            await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(command, token)).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
@@ -197,9 +207,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         return null;
     }
 
-    // Repeats the command, because it is not retained and a busy broker may process it before the subscription. A command with the same id
-    // gets the same answer.
-    private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
+    private string CommandOf(TimeSpan span)
     {
         var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
         var option =
@@ -207,7 +215,13 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             : until is null ? string.Empty
             : $"until {until} ";
         option = IsHourly ? $"hourly {option}" : option;
-        var text = string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {option}{_mark}");
+        return string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {option}{_mark}");
+    }
+
+    // Repeats the command, because it is not retained and a busy broker may process it before the subscription. A command with the same id
+    // gets the same answer.
+    private async Task AskAsync(string text, CancellationToken cancellationToken)
+    {
         var command = Encoding.UTF8.GetBytes(text);
         while (true)
         {

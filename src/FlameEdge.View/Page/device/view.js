@@ -5,6 +5,7 @@ import { whyOf } from "../devices/reasons.js";
 import { stateOf, states } from "../devices/states.js";
 import { Choice } from "./choice.js";
 import { Past } from "./past.js";
+import { Spectrum } from "./spectrum.js";
 
 /** The view of one device, with its state, the reason for an alarm, and its history. */
 export class DeviceView {
@@ -16,6 +17,7 @@ export class DeviceView {
   #columns = element("div", { class: "columns-of-device" });
   #details = null;
   #past = null;
+  #spectrum = null;
 
   constructor(fleet) {
     const { name, state, why, place } = this.#parts;
@@ -38,6 +40,7 @@ export class DeviceView {
   /** Called when another view is shown. */
   close() {
     this.#past?.end();
+    this.#spectrum?.end();
     this.#past = null;
     this.#columns.replaceChildren();
   }
@@ -57,10 +60,12 @@ export class DeviceView {
     } else if (this.#past === null) {
       this.#past = new Past(row, this.#choice, this.fleet);
       this.#details = new Details(row);
-      this.#columns.append(this.#past.element, element("aside", {}, this.#details.element));
+      this.#spectrum = new Spectrum(row);
+      this.#columns.append(this.#past.element, element("aside", {}, this.#details.element), this.#spectrum.element);
     } else {
       this.#past.update(row);
       this.#details.update(row);
+      this.#spectrum.update(row);
     }
   }
 }

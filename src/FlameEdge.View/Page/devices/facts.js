@@ -7,12 +7,13 @@ import { clock, digits, measured, percent } from "../base/words.js";
 import { range } from "./range.js";
 
 /** The values that led to an alarm or a question; empty without any. */
-export function reasonTable(reasons) {
+export function reasonTable(given) {
+  const reasons = given.map(withFactors);
   const hasLimits = reasons.some(reason => limitsOf(reason) !== "");
   return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", ...hasLimits ? ["Alarm"] : []], reasons.map(reason => [
     element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
-    measured(reason.is, reason.unit),
-    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
+    measured(reason.is, reason.factor ?? reason.unit),
+    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${measured(reason.usual[1], reason.factor)}` : "–",
     ...hasLimits ? [limitsOf(reason) || "–"] : [],
   ]));
 }
@@ -61,4 +62,16 @@ export const factList = ([[name, agent], ...others]) =>
 
 const limitsOf = reason => [["below", reason.alarmBelow], ["above", reason.alarmAbove]]
   .filter(([, limit]) => typeof limit === "number")
-  .map(([side, limit]) => `${side} ${digits(limit)}`).join(", ");
+  .map(([side, limit]) => `${side} ${measured(limit, reason.factor)}`).join(", ");
+
+// The value of a band is the logarithm of its power. People get its amplitude as a factor of the usual one, as in the alarm's text.
+function withFactors(reason) {
+  if (!/ ((spectrum|envelope) \d+\/16|[\d.]+-[\d.]+ Hz)$/.test(reason.value) || reason.usual?.length !== 2) {
+    return reason;
+  }
+
+  const middle = reason.expected ?? (reason.usual[0] + reason.usual[1]) / 2;
+  const factorOf = value => typeof value === "number" ? Number((10 ** ((value - middle) / 2)).toPrecision(3)) : value;
+  const [is, alarmBelow, alarmAbove] = [reason.is, reason.alarmBelow, reason.alarmAbove].map(factorOf);
+  return { ...reason, is, alarmBelow, alarmAbove, usual: reason.usual.map(factorOf), factor: "×" };
+}
