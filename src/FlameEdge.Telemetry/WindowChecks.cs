@@ -20,7 +20,10 @@ internal static class WindowChecks
 
     /// <summary>Returns each check with its key relative to the dataset, whether it passed, and the requirement.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
-        OfLength(settings).Concat(settings.IsMedia ? [] : OfFeatures(settings).Concat(OfRawSamples(settings))).Concat(VibrationChecks.Of(settings)).Concat(OfReadings(settings));
+        OfLength(settings)
+            .Concat(settings.IsMedia ? [] : OfFeatures(settings).Concat(OfRawSamples(settings)))
+            .Concat(VibrationChecks.Of(settings))
+            .Concat(OfReadings(settings));
 
     /// <summary>Checks the length and the step, which every window needs.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings) =>

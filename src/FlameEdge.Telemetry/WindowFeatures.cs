@@ -67,7 +67,11 @@ internal static class WindowFeatures
     internal static WindowRecipe RecipeOf(TelemetrySettings settings) =>
         settings.IsRaw
             ? WindowRecipe.OfRaw(settings.RawSamples)
-            : new(settings.Features, settings.Bands, settings.RateHz) { Bins = settings.Bins, AccelerationUnit = settings.AccelerationUnit };
+            : new(settings.Features, settings.Bands, settings.RateHz)
+            {
+                Bins = settings.Bins,
+                AccelerationUnit = settings.AccelerationUnit,
+            };
 
     private static IEnumerable<string> FieldsOf(TelemetrySettings settings) =>
         settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field);

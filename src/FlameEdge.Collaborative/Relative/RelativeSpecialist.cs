@@ -38,7 +38,8 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     public Race Race { get; set; }
 
     /// <summary>The same specialist for a class of another name.</summary>
-    public RelativeSpecialist For(ulong labelId) => new(knowledge with { LabelId = labelId }, origin) { Corrections = Corrections, Race = Race };
+    public RelativeSpecialist For(ulong labelId) =>
+        new(knowledge with { LabelId = labelId }, origin) { Corrections = Corrections, Race = Race };
 
     /// <summary>True if a relative row lies within the <see cref="FaultRange"/>, or the specialist has none.</summary>
     public bool Covers(float[] row) => knowledge.Range is not { } range || FaultRange.Holds(range, row);

@@ -374,6 +374,14 @@ internal sealed class RelativeSpecialists : IRemembered
         }
 
         naming = naming with { Answer = answer };
-        return answer > 0 ? naming with { Label = label, Helper = helper, Race = race, FaultyPart = unconfirmed?.FaultyPartOf(naming.Row) } : naming;
+        return answer > 0
+            ? naming with
+            {
+                Label = label,
+                Helper = helper,
+                Race = race,
+                FaultyPart = unconfirmed?.FaultyPartOf(naming.Row),
+            }
+            : naming;
     }
 }

@@ -16,7 +16,8 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
     public DateTimeOffset From => Alarm.Renewed ?? Alarm.Time;
 
     /// <summary>The alarm's reason: its text without the device's name and, for unusual behaviour, without the duration.</summary>
-    public string Why => IsUnusual && Alarm.Because.Count > 0 ? AlarmWords.Reasons(Alarm.Because) + Alarm.TextOf(Device).Race : Alarm.TextOf(Device).Words;
+    public string Why =>
+        IsUnusual && Alarm.Because.Count > 0 ? AlarmWords.Reasons(Alarm.Because) + Alarm.TextOf(Device).Race : Alarm.TextOf(Device).Words;
 
     /// <summary>Why the alarm has ended; null if the device was found normal, or the alarm went on.</summary>
     public LiveAlarmEnd? End { get; init; }

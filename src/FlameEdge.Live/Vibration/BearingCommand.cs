@@ -10,7 +10,8 @@ internal static class BearingCommand
     public const double HighestRpm = 500_000;
 
     /// <summary>The reason why a dataset has no spectrum to show and no bearings.</summary>
-    public const string NoSignal = "this dataset has no vibration; it needs 'rateHz', the feature spectrum, and windows of 256 samples or more";
+    public const string NoSignal =
+        "this dataset has no vibration; it needs 'rateHz', the feature spectrum, and windows of 256 samples or more";
 
     /// <summary>Changes all given devices. Returns null, or the reason why the command is rejected.</summary>
     /// <param name="words">The words after <c>bearing</c>.</param>

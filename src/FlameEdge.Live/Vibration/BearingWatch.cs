@@ -12,7 +12,6 @@ internal sealed class BearingWatch(MonitorRules terms, VibrationRules rules, Bea
 
     private LiveBearing _sent = new();
     private LoudBands? _loud;
-    private bool _isExamined;
     private int _windowsSince;
 
     /// <summary>What people have entered.</summary>
@@ -44,7 +43,6 @@ internal sealed class BearingWatch(MonitorRules terms, VibrationRules rules, Bea
         Burst ??= places.Take(this, window[0].Length);
         Burst?.Take(window, utc);
         _sent = rules.SentWith(window);
-        _isExamined = false;
         Lines = Lines is not null && ++_windowsSince <= HoldsFor ? Lines : null;
     }
 
@@ -74,7 +72,7 @@ internal sealed class BearingWatch(MonitorRules terms, VibrationRules rules, Bea
     {
         Given = given;
         Lines = null;
-        _isExamined = false;
+        Burst?.IsExamined = false;
         Examine();
     }
 
@@ -95,12 +93,12 @@ internal sealed class BearingWatch(MonitorRules terms, VibrationRules rules, Bea
 
     private void Examine()
     {
-        if (_isExamined || Burst is not { } burst)
+        if (Burst is not { IsExamined: false } burst)
         {
             return;
         }
 
-        _isExamined = true;
+        burst.IsExamined = true;
         if (RaceLines.Find(burst.Axes.Select(axis => new EnvelopeSpectrum(axis, rules.RateHz)), Used) is { } lines)
         {
             Periods.Add(lines.Race, burst.Time, continues: lines.Race == Lines?.Race);

@@ -4,8 +4,8 @@ namespace FlameEdge.Live.Vibration;
 /// <param name="fields">The dataset's fields.</param>
 internal sealed class BurstPlaces(int fields)
 {
-    // This holds 3 × 8192 samples of 128 devices.
-    private const int MaxBytes = 12 << 20;
+    // This holds 3 × 8192 samples of 64 devices.
+    private const int MaxBytes = 6 << 20;
 
     // Two sensors with three axes each.
     private const int MaxAxes = 6;
@@ -13,11 +13,17 @@ internal sealed class BurstPlaces(int fields)
     private readonly Queue<KeptBurst> _places = [];
     private readonly int _axes = Math.Min(fields, MaxAxes);
 
-    /// <summary>A place for a device that has none: a new one, or the one that was given out first.</summary>
+    /// <summary>A place for a device that has none: a new one, or the oldest one of a burst that was not suspect.</summary>
     /// <param name="samples">The length of the dataset's windows.</param>
     public KeptBurst Take(object owner, int samples)
     {
         var isFull = (_places.Count + 1L) * _axes * samples * sizeof(float) > MaxBytes;
+        for (var tried = 0; isFull && tried < _places.Count && _places.Peek().IsExamined; tried++)
+        {
+            // People will look at the devices that have an alarm.
+            _places.Enqueue(_places.Dequeue());
+        }
+
         var place = isFull ? _places.Dequeue() : new(_axes, samples);
         place.Owner = owner;
         _places.Enqueue(place);

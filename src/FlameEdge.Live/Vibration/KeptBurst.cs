@@ -11,6 +11,9 @@ internal sealed class KeptBurst(int axes, int samples)
     /// <summary>The device that has sent it.</summary>
     public object? Owner { get; set; }
 
+    /// <summary>True once the device has looked for the lines of a race in it.</summary>
+    public bool IsExamined { get; set; }
+
     /// <summary>When it came.</summary>
     public DateTimeOffset Time { get; private set; }
 
@@ -22,6 +25,7 @@ internal sealed class KeptBurst(int axes, int samples)
     public void Take(double[][] window, DateTimeOffset utc)
     {
         Time = utc;
+        IsExamined = false;
         for (var axis = 0; axis < _axes.Length; axis++)
         {
             TensorPrimitives.ConvertChecked<double, float>(window[axis], _axes[axis]);

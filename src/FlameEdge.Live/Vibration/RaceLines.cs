@@ -28,11 +28,14 @@ internal sealed record RaceLines(Race Race, double Order, double Height)
     // With fewer strikes in a burst, the lines of both races merge.
     private const double FewestStrikes = 8;
 
-    // A line this close to a whole order comes from the shaft, as with a loose part.
-    private const double ShaftTolerance = 0.005;
+    // A loose part strikes once a turn. It has lines at all whole orders, and each is at least half as high as the one before.
+    private const double ShaftTolerance = 0.01;
+    private const double ShaftShare = 0.5;
 
     /// <summary>The index of the field that shows the lines.</summary>
     public int Field { get; init; }
+
+    private bool IsOfShaft { get; init; }
 
     /// <summary>The race's word in messages; null for none.</summary>
     public static string? NameOf(Race race) =>
@@ -66,9 +69,8 @@ internal sealed record RaceLines(Race Race, double Order, double Height)
         }
 
         return
-            found.MaxBy(static lines => lines.Height) is { Height: >= LeastHeight } best
+            found.MaxBy(static lines => lines.Height) is { Height: >= LeastHeight, IsOfShaft: false } best
             && found.TrueForAll(other => other.Race == best.Race || Lead * other.Height <= best.Height)
-            && Math.Abs(best.Order - Math.Round(best.Order)) > ShaftTolerance * best.Order
             ? best
             : null;
     }
@@ -94,6 +96,10 @@ internal sealed record RaceLines(Race Race, double Order, double Height)
             }
         }
 
-        return new(race, bestOrder, Math.Cbrt(bestProduct));
+        var whole = Math.Round(bestOrder);
+        var isOfShaft =
+            Math.Abs(bestOrder - whole) <= ShaftTolerance * whole
+            && envelope.At(bestOrder * turnHz * (whole + 1) / whole) >= ShaftShare * envelope.At(bestOrder * turnHz);
+        return new(race, bestOrder, Math.Cbrt(bestProduct)) { IsOfShaft = isOfShaft };
     }
 }

@@ -29,7 +29,10 @@ internal sealed class RacePeriods(BearingMemory? memory)
     /// <summary>Notes the race of a window.</summary>
     /// <param name="continues">True if the windows just before it showed this race too.</param>
     public void Add(Race race, DateTimeOffset utc, bool continues) =>
-        Shown = continues && Shown is [.. var older, var last] ? [.. older, last with { To = utc }] : [.. Shown.TakeLast(MaxCount - 1), new(race, utc, utc)];
+        Shown =
+            continues && Shown is [.. var older, var last]
+                ? [.. older, last with { To = utc }]
+                : [.. Shown.TakeLast(MaxCount - 1), new(race, utc, utc)];
 
     /// <summary>Takes an answer. It replaces the earlier ones within its period.</summary>
     public void Label(GivenAnswer answer)

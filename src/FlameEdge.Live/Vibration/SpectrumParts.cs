@@ -31,7 +31,13 @@ internal sealed record SpectrumParts(DateTimeOffset Time, List<double[]> Axes, L
     /// <param name="mark">The id that the client gave its request.</param>
     public static IReadOnlyList<byte[]> MessagesOf(SpectrumParts? burst, string mark, MonitorRules terms)
     {
-        var parts = burst is null || terms.RateHz is not { } rate ? [[]] : burst.PartsOf(terms, rate);
+        var parts =
+            burst is null || terms.RateHz is not { } rate
+                ?
+                [
+                    [],
+                ]
+                : burst.PartsOf(terms, rate);
         foreach (var (index, part) in parts.Index())
         {
             part.Insert(0, "id", mark);
@@ -80,7 +86,8 @@ internal sealed record SpectrumParts(DateTimeOffset Time, List<double[]> Axes, L
     private JsonArray UsualOf(MonitorRules terms, int field) =>
         [
             .. from range in Usual
-            where range.Value / terms.ValuesOfField == field && WindowNames.Split(terms.Values[range.Value])?.Feature == RawFeatures.Spectrum
+            where
+                range.Value / terms.ValuesOfField == field && WindowNames.Split(terms.Values[range.Value])?.Feature == RawFeatures.Spectrum
             orderby range.Value
             select (JsonNode)new JsonArray(Decibels(range.Low), Decibels(range.High)),
         ];

@@ -34,7 +34,8 @@ internal sealed record VibrationRules(double RateHz, int Speed, int Outer, int I
     public LiveBearing SentWith(double[][] window) =>
         new()
         {
-            Rpm = Speed >= 0 && Math.Abs(WindowRecipe.MeanOf(window[Speed])) is > 0 and <= BearingCommand.HighestRpm and var rpm ? rpm : null,
+            Rpm =
+                Speed >= 0 && Math.Abs(WindowRecipe.MeanOf(window[Speed])) is > 0 and <= BearingCommand.HighestRpm and var rpm ? rpm : null,
             Outer = OrderIn(window, Outer),
             Inner = OrderIn(window, Inner),
         };

@@ -5,6 +5,7 @@ using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Models;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 
 namespace FlameEdge.Tests.Collaborative.Relative;
@@ -28,6 +29,17 @@ public sealed class RelativeSpecialistTests
         Assert.InRange(_target.ShareOf("ok", Healthy), 0.98, 1);
         Assert.InRange(_target.ShareOf("leak", Bearing), 0, 0.05);
         Assert.Equal(new("box-0", "amps up, bar down"), _target.Rows.Name(TestSite.Device, _target.Machine.Window(Leak))?.Resemblance);
+    }
+
+    [Fact]
+    public void A_borrowed_name_has_the_race_of_the_labelled_fault()
+    {
+        var helper = TestSite.Knowing(0, 30);
+        helper.Rows.SetRaces(new Dictionary<string, Race> { ["leak"] = Race.Inner, ["bearing"] = Race.Outer });
+
+        _target.Borrow(helper);
+
+        Assert.Equal(Race.Inner, _target.Rows.Name(TestSite.Device, _target.Machine.Window(Leak))?.Resemblance?.Race);
     }
 
     [Fact]

@@ -11,7 +11,8 @@ internal static class WindowNames
 
     // Maps the part of a name after the field to the feature that produces the value.
     private static readonly Dictionary<string, string> s_features = WindowSpec
-        .Known.Append(WindowSpec.Velocity).SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
+        .Known.Append(WindowSpec.Velocity)
+        .SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
         .ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The names of a field's values, in their order.</summary>
