@@ -67,8 +67,8 @@ internal interface IWindowObserver
     /// <param name="features">The window's features. The observer may keep the array.</param>
     void Take(string device, float[] features);
 
-    /// <summary>Receives a complete window of a dataset whose labels are measured values.</summary>
-    /// <param name="values">The window's measured values: [labels], NaN if a value is missing.</param>
+    /// <summary>Receives a complete window of a dataset that has measured labels or an operating point.</summary>
+    /// <param name="values">The means of the labels, and then of the operating point; NaN if a value is missing.</param>
     void Take(string device, float[] features, double[] values) => Take(device, features);
 
     /// <summary>Receives a complete window with its raw samples.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Finding;
 
@@ -14,12 +15,23 @@ internal static class OperatingFields
 
     private static readonly HashSet<string> s_speeds = Words.Set("rpm speed drehzahl tacho");
     private static readonly HashSet<string> s_loads = Words.Set("load torque");
+    private static readonly HashSet<string> s_figures = Words.Set("vib vibration vrms grms kurtosis crest");
     private static readonly HashSet<string> s_others = Words.Set(
         "wind air link baud cpu sample sampling vib vibration rms peak max min nominal rated limit set setpoint target ref error cell"
     );
 
     /// <summary>True for names such as <c>rpm</c> and <c>motor.speed</c>, but not for <c>wind_speed</c> or <c>rated_rpm</c>.</summary>
     public static bool IsSpeed(string field) => Has(field, s_speeds);
+
+    /// <summary>The value of the key that a search writes for a dataset; null for none.</summary>
+    /// <remarks>Only a machine whose vibration is measured gets one. Elsewhere a speed may be the very thing to watch.</remarks>
+    /// <param name="values">The single values of its senders.</param>
+    /// <param name="fields">The fields of the dataset.</param>
+    /// <param name="hasSignal">True if its senders also send samples or a spectrum.</param>
+    public static JsonArray? Proposed(IReadOnlyList<string> values, IEnumerable<string> fields, bool hasSignal) =>
+        (hasSignal || fields.SelectMany(Words.Of).Any(s_figures.Contains)) && Among(values) is [_, ..] point
+            ? new([.. point.Select(static name => (JsonNode)name)])
+            : null;
 
     /// <summary>The fields that a search takes for the operating point: the first speed, and the first load.</summary>
     public static List<string> Among(IReadOnlyList<string> fields) =>

@@ -21,6 +21,20 @@ internal static class WindowFeatures
                     : WindowNames.Of(field, settings.Features, settings.Bands)
             );
 
+    /// <summary>
+    /// The means that a monitor gets beside a row: of the measured labels, and then of the operating point. Each has its place among
+    /// these. Those that the row has anyway are left out.
+    /// </summary>
+    public static List<(int Index, string Item)> BesideOf(TelemetrySettings settings) =>
+        [
+            .. (NumberLabelRules.Of(settings)?.Labels ?? [])
+                .Select(static label => label.Column)
+                .Concat(settings.OperatingPoint ?? [])
+                .Select(static field => $"{field} mean")
+                .Index()
+                .ExceptBy(NamesOf(settings.Watched()), static one => one.Item),
+        ];
+
     /// <summary>A row's columns, of which the raw samples of a field are one.</summary>
     internal static string[] ColumnsOf(TelemetrySettings settings) => [.. settings.IsRaw ? FieldsOf(settings) : NamesOf(settings)];
 

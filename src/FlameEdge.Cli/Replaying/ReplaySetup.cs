@@ -8,6 +8,7 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
+using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Replaying;
@@ -46,13 +47,14 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         {
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
             var signal = isFast && !hasWindows ? RecordedBursts.SignalOf(rows) : null;
-            var beside = signal is null || hasFields ? [] : LeaveOutBeside(signal, rows);
+            var (fields, point, beside) = FieldsOf(rows, hasFields ? null : signal, hasFields);
             var settings = agent is not null
                 ? early
-                : WithSignal(WithStates(Assumed(name, FieldsOf(rows), isFast), rows), signal).With(request.Changes);
+                : WithSignal(WithStates(Assumed(name, fields, isFast, point), rows), signal).With(request.Changes);
             var monitor = settings.ReadMonitor(settings.ReadDataset());
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
             var dataset = Playable(settings.ReadDataset());
+            dataset.OperatingPoint?.RemoveAll(field => !hasWindows && !rows.Fields.Contains(field));
             var plan = new ReplayPlan(dataset, monitor, devices)
             {
                 HasBursts = dataset.Window is { Samples: { } length, Step: null } && length > 1 && length <= signal?.Samples,
@@ -90,7 +92,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
     private static string NameOf(IReadOnlyList<string> paths) =>
         paths is [var only] && SafeName.From(RecordingFile.DeviceOf(only)) is { } name && SafeName.IsSafe(name) ? name : "machines";
 
-    private static ReplaySettings Assumed(string name, IEnumerable<string> fields, bool isFast)
+    private static ReplaySettings Assumed(string name, IEnumerable<string> fields, bool isFast, JsonArray? point = null)
     {
         var telemetry = new JsonObject
         {
@@ -100,6 +102,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             ["fields"] = new JsonArray([.. fields.Select(static field => JsonValue.Create(field))]),
             ["window"] = new JsonObject { ["samples"] = isFast ? FastSamples : 1 },
         };
+        DescribedKeys.Set(telemetry, point, OperatingFields.Key);
         if (!isFast)
         {
             telemetry["features"] = new JsonArray("mean");
@@ -117,10 +120,10 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
     }
 
     // All fields of a dataset get the same features, so watch gives the single values beside a signal a dataset of their own.
-    private static string[] LeaveOutBeside(RawSignal signal, RecordedRows rows)
+    private static string[] LeaveOutBeside(List<string> used, RecordedRows rows)
     {
-        var others = rows.Fields.Except(signal.Fields).ToList();
-        rows.Keep(signal.Fields);
+        var others = rows.Fields.Except(used).ToList();
+        rows.Keep(used);
         return others is [var first, ..]
             ?
             [
@@ -156,6 +159,19 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         return assumed;
     }
 
+    // Fields that the user has chosen get no operating point, because the other columns are not read.
+    private static (IReadOnlyList<string> Fields, JsonArray? Point, string[] Notes) FieldsOf(
+        RecordedRows rows,
+        RawSignal? signal,
+        bool areChosen
+    )
+    {
+        var fields = signal?.Fields ?? rows.Fields;
+        var point = areChosen ? null : OperatingFields.Proposed([.. rows.Fields.Except(signal?.Fields ?? [])], fields, signal is not null);
+        var notes = signal is null ? [] : LeaveOutBeside([.. fields, .. point?.GetValues<string>() ?? []], rows);
+        return (signal?.Fields ?? (areChosen ? rows.Fields : FieldsOf(rows)), point, notes);
+    }
+
     private static IReadOnlyList<string> FieldsOf(RecordedRows rows) =>
         rows.Fields.Count <= TelemetryChecks.MaximumFields
             ? rows.Fields
@@ -181,6 +197,14 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var columns = new ColumnNames(CsvTable.FormOf(DataFolder.Everywhere, options.Paths[0], options.Csv).Names);
         string[] values = [.. WindowFeatures.NamesOf(dataset)];
         var hasWindows = !dataset.Fields.TrueForAll(columns.Has) && Array.TrueForAll(values, columns.Has);
+        var beside = WindowFeatures.BesideOf(dataset).ConvertAll(static one => one.Item);
+        values = beside.TrueForAll(columns.Has) ? [.. values, .. beside] : values;
+        if (!hasWindows)
+        {
+            // A recording without the speed is played as one of a single operating point.
+            dataset.OperatingPoint?.RemoveAll(field => !columns.Has(field));
+        }
+
         return (
             options with
             {

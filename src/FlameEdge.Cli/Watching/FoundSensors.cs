@@ -173,7 +173,7 @@ internal sealed class FoundSensors(
         {
             return LaterDescriptions
                 .Add(proposal, kept, file)
-                .ConvertAll(static dataset => $"{dataset} has new names, units, places or rules from its senders.");
+                .ConvertAll(static dataset => $"{dataset} has new names, units, places, rules or an operating point from its senders.");
         }
         catch (TopologyException error)
         {

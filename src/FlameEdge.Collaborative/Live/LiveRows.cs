@@ -186,11 +186,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             _unwatchedSince = null;
         }
 
-        // Compare the bits, because a missing value (NaN) is not equal to itself.
+        // Compare the bits, because a missing value (NaN) is not equal to itself. A monitor appends the operating point.
         if (
             seen is { } known
             && known.Device == device
-            && MemoryMarshal.AsBytes(window).SequenceEqual(MemoryMarshal.AsBytes(known.Window.AsSpan()))
+            && MemoryMarshal.AsBytes(window).StartsWith(MemoryMarshal.AsBytes(known.Window.AsSpan()))
         )
         {
             return Shown(known.Naming);

@@ -48,6 +48,14 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         Rule.Take(judged?.OfLimit, moment);
     }
 
+    /// <summary>Passes over a window that the checks must neither judge nor learn.</summary>
+    /// <param name="age">How long the device has been watched.</param>
+    public void Skip(TimeSpan age)
+    {
+        pace.Note(age);
+        Rule.Review([]);
+    }
+
     /// <inheritdoc cref="AlarmRule.Tick"/>
     public void Tick(TimeSpan now)
     {

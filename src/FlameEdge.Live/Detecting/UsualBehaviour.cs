@@ -89,7 +89,10 @@ internal sealed class UsualBehaviour
     }
 
     /// <summary>True if a window lies beyond the alarm limit. It changes nothing.</summary>
-    public bool IsBeyond(ReadOnlySpan<float> window) => Nearest(window)?.Score > Limit;
+    public bool IsBeyond(ReadOnlySpan<float> window) => OfLimit(window) > 1;
+
+    /// <summary>A window's score as a fraction of the limit; null if that is not known. It changes nothing.</summary>
+    public double? OfLimit(ReadOnlySpan<float> window) => Nearest(window)?.Score / Limit;
 
     /// <summary>Judges a window; null while nothing is known of the device, and for a window without values.</summary>
     public Judgement? Judge(ReadOnlySpan<float> window)

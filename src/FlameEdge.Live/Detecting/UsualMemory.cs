@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Detecting.Points;
 
 namespace FlameEdge.Live.Detecting;
 
@@ -14,6 +15,10 @@ internal sealed record UsualMemory
 
     /// <summary>The values that are gross; null for none.</summary>
     public HoldMemory? Hold { get; init; }
+
+    /// <summary>The operating points; null if no fields set one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PointMemory? Points { get; init; }
 
     /// <summary>Natural logarithms of the highest scores of the last days, the oldest first.</summary>
     public float[] Days { get; init; } = [];

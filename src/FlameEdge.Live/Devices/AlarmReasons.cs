@@ -1,6 +1,7 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Detecting.Points;
 
 namespace FlameEdge.Live.Devices;
 
@@ -18,6 +19,12 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
 
     /// <summary>The last window without a sign of an alarm; empty if it is not known.</summary>
     public float[] Sound { get; init; } = [];
+
+    /// <inheritdoc cref="JudgedWindows.Back"/>
+    public Func<int, double, double> Back { get; init; } = static (_, number) => number;
+
+    /// <inheritdoc cref="RiseRule.Risen"/>
+    public IReadOnlyList<(UsualRange Range, double Limit)> Risen { get; init; } = [];
 
     /// <summary>The fields that have just become gross, as bits. They come first.</summary>
     public ulong Joined { get; init; }
@@ -54,6 +61,16 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
         }
 
         List<LiveReason> reasons = [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
+        if (found.Count == 0 && Risen.Count > 0)
+        {
+            reasons =
+            [
+                .. Risen
+                    .Take(MaxReasons)
+                    .Select(one => Shown(FindingOf(one.Range) with { AlarmAbove = one.Limit }) with { Check = RiseRule.Name }),
+            ];
+        }
+
         if (Held is { } held)
         {
             reasons.RemoveAll(reason => reason.Value == names[held.Value]);
@@ -99,19 +116,36 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     /// <summary>A finding as people and programs get it.</summary>
     public LiveReason ReasonOf(Finding finding)
     {
-        var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
-        var reason = new LiveReason(finding.Value, Shown(finding.Is), [Shown(finding.Low) ?? 0, Shown(finding.High) ?? 0])
+        var place = Array.IndexOf(names, finding.Value);
+        var here = finding with
         {
-            Check = CheckSet.NameOf(finding.Check),
-            Expected = Shown(finding.Expected),
-            Text = FindingWords.Of(finding, terms),
-            AlarmAbove = Shown(finding.AlarmAbove),
-            AlarmBelow = Shown(finding.AlarmBelow),
+            Is = Back(place, finding.Is),
+            Low = Back(place, finding.Low),
+            High = Back(place, finding.High),
+            Expected = Here(finding.Expected),
+            AlarmAbove = Here(finding.AlarmAbove),
+            AlarmBelow = Here(finding.AlarmBelow),
         };
-        reason = AlarmWords.Named(reason, terms);
+        var reason = Shown(here);
         return UnitOf(finding) is [_, ..] unit ? reason with { Text = AlarmWords.Reason(reason) + unit } : reason;
 
-        double? Shown(double? value) => NumberWords.Round(value, digits);
+        double? Here(double? number) => number is { } known ? Back(place, known) : null;
+    }
+
+    private LiveReason Shown(Finding finding)
+    {
+        var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
+        var reason = new LiveReason(finding.Value, Rounded(finding.Is), [Rounded(finding.Low) ?? 0, Rounded(finding.High) ?? 0])
+        {
+            Check = CheckSet.NameOf(finding.Check),
+            Expected = Rounded(finding.Expected),
+            Text = FindingWords.Of(finding, terms),
+            AlarmAbove = Rounded(finding.AlarmAbove),
+            AlarmBelow = Rounded(finding.AlarmBelow),
+        };
+        return AlarmWords.Named(reason, terms);
+
+        double? Rounded(double? value) => NumberWords.Round(value, digits);
     }
 
     private IEnumerable<Finding> FindingsOf(Check check) =>

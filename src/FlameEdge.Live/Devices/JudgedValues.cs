@@ -2,11 +2,13 @@ using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Devices;
 
 /// <summary>The values of a window that a device's checks for unusual behaviour judge. As a rule these are all.</summary>
 /// <remarks>
+/// The operating point and an accelerometer's tilt are not judged. They keep their places, so that the checks keep what they have learned.
 /// Agents up to 47035ed8 watched raw samples without a spectrum. With further values, the checks of such a device would lose their limits
 /// and accepted levels. So they keep their values, and only the history, questions and live jobs get the spectrum.
 /// </remarks>
@@ -14,15 +16,21 @@ internal sealed class JudgedValues
 {
     private readonly int _all;
     private readonly int[] _places;
+    private readonly int[] _ignored;
 
-    /// <param name="all">The names of a window's values.</param>
     /// <param name="memory">The stored state of the device's checks; null for none.</param>
-    public JudgedValues(IReadOnlyList<string> all, UsualMemory? memory)
+    public JudgedValues(MonitorRules terms, UsualMemory? memory)
     {
-        Some = memory?.Values?.SequenceEqual(all) == true && memory.Judged?.All(all.Contains) == true ? memory.Judged : null;
+        var all = terms.Values;
+        var appended = all.Skip(all.Count - terms.Beside.Count).Where(name => IsOfPoint(name, terms)).ToList();
+        Some =
+            appended.Count > 0 ? [.. all.Except(appended)]
+            : memory?.Values?.SequenceEqual(all) == true && memory.Judged?.All(all.Contains) == true ? memory.Judged
+            : null;
         Names = Some ?? all;
         _all = all.Count;
         _places = Some is null ? [] : Array.ConvertAll(Some, all.ToList().IndexOf);
+        _ignored = [.. Names.Index().Where(one => IsOfPoint(one.Item, terms) || IsTilt(one.Item, terms)).Select(static one => one.Index)];
     }
 
     /// <summary>The names of the judged values.</summary>
@@ -45,7 +53,7 @@ internal sealed class JudgedValues
         }
 
         usual = usual with { Values = [.. terms.Values], Judged = known };
-        var judged = new JudgedValues(terms.Values, usual);
+        var judged = new JudgedValues(terms, usual);
         return memory with
         {
             Usual = usual,
@@ -60,8 +68,19 @@ internal sealed class JudgedValues
     }
 
     /// <summary>The judged values of a window, followed by what was appended to it.</summary>
-    public float[] Narrow(float[] window) =>
-        Some is null || window.Length < _all ? window : [.. NamedValues.Pick(window, _places, samples: 0), .. window.AsSpan(_all)];
+    public float[] Narrow(float[] window)
+    {
+        if (Some is null ? _ignored.Length == 0 || window.Length < _all : window.Length < _places.Length)
+        {
+            return window;
+        }
+
+        // A window from before the operating point was set lacks only that.
+        float[] judged =
+            Some is null || window.Length < _all ? [.. window] : [.. NamedValues.Pick(window, _places, samples: 0), .. window.AsSpan(_all)];
+        Array.ForEach(_ignored, place => judged[place] = float.NaN);
+        return judged;
+    }
 
     /// <summary>The reverse of <see cref="Narrow"/>. The other values are missing.</summary>
     public float[] Widen(float[] judged)
@@ -86,4 +105,13 @@ internal sealed class JudgedValues
         Some is null ? index
         : index < _places.Length ? _places[index]
         : index + _all - _places.Length;
+
+    private static bool IsOfPoint(string value, MonitorRules terms) => terms.OperatingPoint.Contains(WindowNames.Split(value)?.Field);
+
+    // Beside the deviation, the RMS tells only the mean.
+    private static bool IsTilt(string value, MonitorRules terms) =>
+        terms.HasSpectrum
+        && WindowNames.Split(value) is var (field, feature, _)
+        && (feature == "mean" || (feature == "rms" && terms.Values.Contains($"{field} std")))
+        && SignalNames.IsVibration(field);
 }

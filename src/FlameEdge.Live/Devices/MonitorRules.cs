@@ -25,8 +25,11 @@ internal sealed record MonitorRules
     /// <summary>The model's inputs, if it takes raw samples. The monitor itself always watches features.</summary>
     public RawInputs? Raw { get; init; }
 
-    /// <summary>The indices of the dataset's measured labels that are not features. Their values follow the features in a window.</summary>
-    public IReadOnlyList<int> Labels { get; init; } = [];
+    /// <summary>The places that <see cref="WindowFeatures.BesideOf"/> gives. These values follow the features in a window.</summary>
+    public IReadOnlyList<int> Beside { get; init; } = [];
+
+    /// <summary>The fields that set the operating point.</summary>
+    public IReadOnlyList<string> OperatingPoint { get; init; } = [];
 
     /// <summary>The names of a window's values.</summary>
     public IReadOnlyList<string> Values => Form.Values;
@@ -35,7 +38,10 @@ internal sealed record MonitorRules
     public IReadOnlyList<string> Fields { get; init; } = [];
 
     /// <summary>The number of a window's values per field. The values of one field are adjacent.</summary>
-    public int ValuesOfField => (Values.Count - Labels.Count) / Math.Max(1, Fields.Count);
+    public int ValuesOfField => (Values.Count - Beside.Count) / Math.Max(1, Fields.Count);
+
+    /// <summary>True if the windows are of a signal, and have bands.</summary>
+    public bool HasSpectrum { get; init; }
 
     /// <summary>True if each message is a picture or a clip, which stands for one part or event.</summary>
     public bool IsMedia { get; init; }
@@ -153,20 +159,18 @@ internal sealed record MonitorRules
     public static MonitorRules Of(MonitorSettings settings, TelemetrySettings dataset)
     {
         var form = RowForm.Of(dataset.Watched());
-        var labels = (NumberLabelRules.Of(dataset)?.Labels ?? [])
-            .Select(static label => $"{label.Column} mean")
-            .Index()
-            .Where(label => !form.Values.Contains(label.Item))
-            .ToList();
+        var beside = WindowFeatures.BesideOf(dataset);
         var raiseAfter = dataset.IsMedia && settings.Alarm.GivenRaiseAfter is null ? TimeSpan.Zero : TimeOf(settings.Alarm.RaiseAfter);
         var watchesUsual = dataset.Media is not PictureRows || settings.Alarm.Checks is [_, ..];
         return new()
         {
             Dataset = settings.Dataset,
             IsMedia = dataset.IsMedia,
+            HasSpectrum = !dataset.IsMedia && form.Values.Any(BandWords.IsBand),
             WatchesUsual = watchesUsual,
-            Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
-            Labels = [.. labels.Select(static label => label.Index)],
+            Form = form with { Values = [.. form.Values, .. beside.Select(static one => one.Item)] },
+            Beside = [.. beside.Select(static one => one.Index)],
+            OperatingPoint = [.. dataset.OperatingPoint ?? []],
             Raw = RawInputs.Of(dataset),
             HasDevices = dataset.HasDevices,
             MaxDevices = dataset.Places,
@@ -230,12 +234,12 @@ internal sealed record MonitorRules
     /// <summary>A value's name in texts for people. A band is in hertz if the dataset has a rate.</summary>
     public string ShownName(string value) => Captions.NameOf(WindowNames.InHertz(value, RateHz));
 
-    /// <summary>Joins a window's features and measured labels into one array.</summary>
-    /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>
+    /// <summary>Joins a window's features and the values beside them into one array, unless it has those already.</summary>
+    /// <param name="measured">The means of the labels and of the operating point; empty if unknown.</param>
     public float[] Join(float[] features, double[] measured) =>
-        Labels.Count == 0
+        Beside.Count == 0 || features.Length == Values.Count
             ? features
-            : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
+            : [.. features, .. Beside.Select(place => place < measured.Length ? (float)measured[place] : float.NaN)];
 
     /// <summary>A copy of a window with all values of the given fields set to missing.</summary>
     /// <param name="fields">The fields, as bits.</param>
@@ -259,6 +263,7 @@ internal sealed record MonitorRules
         && Form.Key() == other.Form.Key()
         && Sampling?.IsRaw == other.Sampling?.IsRaw
         && (Scope?.Filters ?? []).SequenceEqual(other.Scope?.Filters ?? [])
+        && OperatingPoint.SequenceEqual(other.OperatingPoint)
         && States.SequenceEqual(other.States)
         && Limits.SequenceEqual(other.Limits)
         && Described.IsSame(other.Described)
@@ -279,7 +284,8 @@ internal sealed record MonitorRules
             Described = DatasetCaptions.None,
             Limits = [],
             Features = [],
-            Labels = [],
+            Beside = [],
+            OperatingPoint = [],
             Classes = [],
             ChosenClasses = null,
         };

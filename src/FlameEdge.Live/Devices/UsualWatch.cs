@@ -1,5 +1,7 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Detecting.Points;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 
@@ -10,7 +12,10 @@ internal sealed class UsualWatch
 {
     private readonly MonitorRules _terms;
     private readonly DetectorSettings _settings;
+    private readonly JudgedWindows _windows;
     private readonly JudgedValues _judged;
+    private readonly RiseRule _rise;
+    private readonly SingleKnocks _knocks = new();
     private readonly UsualBehaviour _usual;
     private readonly CheckAlarms _alarms;
     private readonly WindowPace _pace;
@@ -38,23 +43,25 @@ internal sealed class UsualWatch
     {
         _terms = terms;
         _settings = terms.Detector with { Zone = terms.Zone };
-        _judged = new(terms.Values, memory?.Usual);
+        var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
+        _windows = new(terms, memory?.Usual, memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [], now);
+        _judged = _windows.Values;
+        _rise = _windows.Rise;
         _differences = memory?.Usual?.Differences ?? [];
         var learned = memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds));
         _usual = new(_settings, Names.Length, learned);
         var homes = (learned?.Homes ?? HomeRanges.None).With(Names.Length, Names.Length);
-        _hold = new(_settings, _usual, homes, learned?.Hold, now);
+        _hold = new(_settings, _usual, homes, learned?.Hold, now) { Kinds = terms.HasSpectrum ? ValueKind.Of(_judged.Names) : [] };
         if (learned?.Homes is null)
         {
             FollowHomes([]);
         }
 
-        var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _news = new(_settings, _alarms.IsOn);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
         _detector = new(_settings, _usual, _alarms, _pace) { Rule = { Levels = LevelsOf(memory?.Checks) } };
-        _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : _judged.Narrow(last.Window ?? []);
+        _window = _windows.Of(_windows.Whole);
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;
         _restoredOfLimit = _isJudged ? last.OfLimit : null;
@@ -66,7 +73,10 @@ internal sealed class UsualWatch
     }
 
     /// <summary>True if unusual behaviour has lasted.</summary>
-    public bool IsOn => _alarms.IsOn || _hold.Alarm.IsOn;
+    public bool IsOn => _alarms.IsOn || _hold.Alarm.IsOn || _rise.Alarm.IsOn;
+
+    /// <summary>True if the <see cref="RiseRule"/> finds a cause that no check finds.</summary>
+    public bool IsOnlyRisen => _rise is { Alarm.IsOn: true, HasRisen: true } && !_alarms.IsOn;
 
     /// <summary>True while a gross change keeps the alarm on, and the checks do not see its value.</summary>
     public bool IsHolding => _hold.IsHiding;
@@ -75,7 +85,8 @@ internal sealed class UsualWatch
     public bool IsOnlyHolding => _hold.Alarm.IsOn && !_alarms.IsOn;
 
     /// <summary>True if the checks have found something else since the hold began.</summary>
-    public bool IsBesideHold => _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
+    /// <remarks>One fault shows in many bands of a signal, so there a further band is no further fault.</remarks>
+    public bool IsBesideHold => !_terms.HasSpectrum && _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
 
     /// <summary>True if a value is held, also while it is not gross.</summary>
     public bool HasHeldValue => _hold.Held.Any();
@@ -84,10 +95,10 @@ internal sealed class UsualWatch
     public bool HasGrossLevel => _isJudged && _hold.IsGross;
 
     /// <inheritdoc cref="LevelHold.WasGross"/>
-    public bool HadGrossLevel => _hold.WasGross;
+    public bool HadGrossLevel => _hold.WasGross || _rise.Alarm.IsOn;
 
     /// <inheritdoc cref="CheckAlarms.IsEnding"/>
-    public bool IsEnding => _alarms.IsEnding && !_hold.Alarm.IsConditionMet;
+    public bool IsEnding => _alarms.IsEnding && !_hold.Alarm.IsConditionMet && !_rise.Alarm.IsConditionMet;
 
     /// <summary>True while the check <c>drift</c> is on.</summary>
     public bool IsDrifting => _alarms[Check.Drift].IsOn;
@@ -95,10 +106,10 @@ internal sealed class UsualWatch
     /// <summary>True if <c>drift</c> is the only check that is on.</summary>
     public bool IsOnlyDrifting => _alarms.On.Bits == 1 << (int)Check.Drift;
 
-    /// <inheritdoc cref="Detecting.Daily.FarMisses.IsSpiky"/>
+    /// <inheritdoc cref="FarMisses.IsSpiky"/>
     public bool IsSpiky => _detector.Daily?.IsSpiky == true;
 
-    /// <inheritdoc cref="Detecting.Daily.DailyChecks.IsDamaged"/>
+    /// <inheritdoc cref="DailyChecks.IsDamaged"/>
     public bool IsDamaged => _detector.Daily?.IsDamaged == true;
 
     /// <summary>The fields that have become gross at the last <see cref="Tick"/>, as bits.</summary>
@@ -115,16 +126,15 @@ internal sealed class UsualWatch
 
     /// <summary>True if no check is on but those that judge hours or days. They stay on long after a machine has stopped.</summary>
     public bool IsOnlyLagging =>
-        !_hold.Alarm.IsOn && _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
+        !_hold.Alarm.IsOn
+        && (!_rise.Alarm.IsOn || _windows.IsStanding)
+        && _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
 
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
     public OperatingMode[] Modes => _usual.Save().Modes;
 
     /// <summary>The device's modes with a range for each value of a window.</summary>
-    public OperatingMode[] ShownModes =>
-        _judged.Some is null
-            ? Modes
-            : [.. Modes.Select(mode => mode with { Lows = _judged.Widen(mode.Lows), Highs = _judged.Widen(mode.Highs), Steps = null })];
+    public OperatingMode[] ShownModes => _windows.Shown(Modes);
 
     /// <inheritdoc cref="UsualBehaviour.HasModes"/>
     public bool HasModes => _usual.HasModes;
@@ -141,13 +151,15 @@ internal sealed class UsualWatch
     /// <summary>How unusual the last window was: 1 is the limit; null while that is not known.</summary>
     public double? OfLimit =>
         _restoredOfLimit
-        ?? (_isJudged && _hold.Furthest(_window) is { } held ? Math.Max(held.Widths, _detector.Rule.OfLimit ?? 0) : _detector.Rule.OfLimit);
+        ?? (_isJudged && _hold.Furthest(_window) is { } held ? Math.Max(held.Widths, _detector.Rule.OfLimit ?? 0) : _detector.Rule.OfLimit)
+        ?? (_isJudged && _windows is { IsReady: true, IsStanding: false } ? _rise.OfLimit : null);
 
     /// <inheritdoc cref="CheckAlarms.ChangingSince"/>
     public TimeSpan? ChangingSince => _alarms.ChangingSince;
 
     /// <inheritdoc cref="CheckAlarms.ChangesAt"/>
-    public TimeSpan? ChangesAt => Earlier(Earlier(_news.ChangesAt, _hold.Alarm.ChangesAt), _alarms.ChangesAt);
+    public TimeSpan? ChangesAt =>
+        Earlier(Earlier(_news.ChangesAt, _hold.Alarm.ChangesAt), Earlier(_alarms.ChangesAt, _rise.Alarm.ChangesAt));
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
     public bool IsInDoubt => _usual.Days.IsSettled && _detector.Rule.IsInDoubt;
@@ -158,8 +170,8 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="WindowPace.Step"/>
     public TimeSpan Step => _pace.Step;
 
-    /// <summary>True until the check <c>range</c> has its limit.</summary>
-    public bool IsLearning => _usual.Limit is null;
+    /// <summary>True until the check <c>range</c> has its limit, or the <see cref="RiseRule"/> is ready.</summary>
+    public bool IsLearning => _usual.Limit is null && !_windows.IsReady;
 
     /// <summary>
     /// The age at which <c>range</c> is expected to have its limit. Zero for a device so slow that its history never holds enough windows.
@@ -193,14 +205,22 @@ internal sealed class UsualWatch
     /// <param name="facts">What the device's alarms and classes say about the window.</param>
     public void Take(float[] features, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, WindowFacts facts = default)
     {
-        features = _judged.Narrow(features);
-        _window = features;
+        var hasAlarm = (facts & (WindowFacts.Alarm | WindowFacts.KnownFault | WindowFacts.Resting)) != WindowFacts.None;
+        features = _windows.Take(features, _pace.Step, age, _usual, hasAlarm);
+        var isKnock = _terms.HasSpectrum && _detector.Rule.IsSlow && _knocks.Hides(_usual.OfLimit(features), hasAlarm);
+        _window = isKnock ? Row.Unknown<float>(features.Length) : features;
         WindowTime = utc;
         Version++;
         _hasNews = true;
         _isJudged = true;
         _restoredOfLimit = null;
         _isResting = (facts & WindowFacts.Resting) != WindowFacts.None;
+        if (isKnock || !_windows.IsChecked)
+        {
+            _detector.Skip(age);
+            return;
+        }
+
         _hold.Take(features, _pace.Step);
         _detector.Take(_hold.Hide(features), peers, age, utc, _isConfirmed ? facts | WindowFacts.KnownFault : facts);
         _sound =
@@ -210,7 +230,16 @@ internal sealed class UsualWatch
     }
 
     /// <inheritdoc cref="UsualBehaviour.IsBeyond"/>
-    public bool IsBeyond(float[] features) => _usual.IsBeyond(Whole(_judged.Narrow(features)));
+    public bool IsBeyond(float[] features) => _usual.IsBeyond(Whole(_windows.Of(features)));
+
+    /// <summary>True if a window differs from the machine's commonest ones only by its operating point.</summary>
+    public bool IsExplained(float[] features) => !_windows.IsCommonest(features) && !IsBeyond(features) && !_windows.HasRisen(features);
+
+    /// <summary>A window without what the operating point or a tilt can change.</summary>
+    public float[] Comparable(float[] features) => _windows.IsCommonest(features) ? _judged.Widen(_judged.Narrow(features)) : [];
+
+    /// <summary>The rows that are of the same operating point as the last window.</summary>
+    public HistoryRow[] AtThisPoint(IEnumerable<HistoryRow> rows) => [.. rows.Where(row => _windows.IsLike(_windows.Whole, row.Values))];
 
     /// <summary>Discards the last window, because it is out of date.</summary>
     /// <param name="isPause">
@@ -221,9 +250,11 @@ internal sealed class UsualWatch
     {
         _hold.Drop(isPause, now);
         _alarms.Suspend(now);
+        _rise.Suspend(now);
         if (isPause)
         {
             _alarms.Clear();
+            _rise.Clear();
         }
 
         _isJudged = false;
@@ -239,6 +270,7 @@ internal sealed class UsualWatch
         }
 
         var before = _alarms.On;
+        _rise.Tick(_isJudged, _pace.Step, now);
         _tickedAt = now;
         _hold.Tick(_isJudged, _alarms.IsOn || _isResting, _pace.Step, now);
         if (_hasNews)
@@ -264,20 +296,30 @@ internal sealed class UsualWatch
 
     /// <summary>A value of the last window; null if it is missing.</summary>
     public double? ValueOf(string name) =>
-        Array.IndexOf(Names, name) is >= 0 and var at && at < _window.Length && !float.IsNaN(_window[at]) ? _window[at] : null;
+        Array.IndexOf(Names, name) is >= 0 and var at && _windows.Narrow is var last && at < last.Length && !float.IsNaN(last[at])
+            ? last[at]
+            : null;
 
     /// <summary>True if the value of a reason still exists, and its check has a limit.</summary>
-    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && ChecksOf(reason).Any(_detector.Rule.IsReady);
+    public bool Watches(LiveReason reason) =>
+        Names.Contains(reason.Value) && (reason.Check == RiseRule.Name || ChecksOf(reason).Any(_detector.Rule.IsReady));
 
     /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
+    /// <remarks>At another operating point this is true as well. <see cref="IsLike"/> then keeps the alarm from ending.</remarks>
     public bool HasChecked(LiveReason? reason) =>
         _isJudged
         && !_alarms.IsSuspended
         && !_alarms.IsInDoubt
-        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.Rule.HasJudged)));
+        && (
+            reason is null or { Check: RiseRule.Name }
+            || !_windows.IsChecked
+            || !Watches(reason)
+            || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.Rule.HasJudged))
+        );
 
     /// <inheritdoc cref="UsualBehaviour.IsLike"/>
-    public bool IsLike(float[] fault, float[] window) => _usual.IsLike(_judged.Narrow(fault), _judged.Narrow(window));
+    public bool IsLike(float[] fault, float[] window) =>
+        _windows.IsLike(fault, window) && _usual.IsLike(_windows.Of(fault), _windows.Of(window));
 
     /// <summary>Turns all checks off after a repair. Only new windows can turn them on again.</summary>
     public void Repair(TimeSpan now)
@@ -306,10 +348,10 @@ internal sealed class UsualWatch
     }
 
     /// <summary>How long the checks have found the device unusual, or else how long a gross change has been held.</summary>
-    public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? _hold.Alarm.Since ?? now);
+    public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? _hold.Alarm.Since ?? _rise.Alarm.Since ?? now);
 
     /// <inheritdoc cref="LevelHold.IsOftenGross"/>
-    public bool IsOftenGross(IEnumerable<HistoryRow> rows) => _hold.IsOftenGross([.. rows.Select(row => _judged.Narrow(row.Values))]);
+    public bool IsOftenGross(IEnumerable<HistoryRow> rows) => _hold.IsOftenGross([.. rows.Select(row => _windows.Of(row.Values))]);
 
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
@@ -317,7 +359,7 @@ internal sealed class UsualWatch
         // The history lacks the work of a machine that is gross in each shift. Its modes must not forget that.
         if (!HasHeldValue)
         {
-            _usual.Learn([.. rows.Select(ForFit)], age);
+            _usual.Learn([.. rows.Select(ForFit).Where(static row => row.Values.AsSpan().ContainsAnyExcept(float.NaN))], age);
             FollowHomes(_window);
         }
     }
@@ -332,9 +374,15 @@ internal sealed class UsualWatch
     /// <param name="falseAlarm">The id under which the answer is remembered; null for none.</param>
     public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent, string? falseAlarm = null)
     {
+        if (isPresent && !answer.IsByTime)
+        {
+            _windows.Accept(windows, _pace.Step);
+            _rise.Clear();
+        }
+
         // An answer to a further fault is not about the held change.
         var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
-        windows = [.. windows.Select(_judged.Narrow).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
+        windows = [.. Seen(windows).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
         _hold.NoteAccepted(windows);
 
         // Windows that are already usual need no new mode.
@@ -376,6 +424,7 @@ internal sealed class UsualWatch
     public void Dismiss()
     {
         _alarms.Clear();
+        _rise.Clear();
         Review();
     }
 
@@ -387,7 +436,7 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True if the windows belong to the present alarm. No check learns until that alarm ends.</param>
     public void Reject(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isPresent)
     {
-        windows = [.. windows.Select(_judged.Narrow)];
+        windows = [.. Seen(windows)];
         _usual.Reject([.. windows.Select(Whole)]);
         _detector.Daily?.Reject(answer.From, answer.To, windows);
         _isChanged = true;
@@ -400,14 +449,30 @@ internal sealed class UsualWatch
 
     /// <summary>The usual range of each value, in the mode of the last window.</summary>
     /// <remarks>None on the first day, before <see cref="UsualBehaviour.FewestForRange"/> windows are learned.</remarks>
-    public IReadOnlyList<UsualRange> Ranges() =>
-        _judged.Some is null ? JudgedRanges() : [.. JudgedRanges().Select(range => range with { Value = _judged.PlaceOf(range.Value) })];
+    public IReadOnlyList<UsualRange> Ranges()
+    {
+        var back = _windows.Back;
+        return
+        [
+            .. from range in RangesOf(_window)
+            let value = range.Value
+            select new UsualRange(
+                _judged.PlaceOf(value),
+                back(value, range.Is),
+                back(value, range.Low),
+                back(value, range.High),
+                range.Limit
+            ),
+        ];
+    }
 
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
         new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily)
         {
+            Back = _windows.Back,
+            Risen = _rise.Alarm.IsOn ? [.. _rise.Risen] : [],
             Sound = _sound,
             Joined = Joined,
             Held = _hold.Furthest(_window)?.Range,
@@ -419,14 +484,14 @@ internal sealed class UsualWatch
         new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily).Beyond(_alarms.On);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
-    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, JudgedRanges(), null).Limits();
+    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, RangesOf(_window), null) { Back = _windows.Back }.Limits();
 
     /// <summary>The state to restore after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)
     {
         var checks = _alarms.Save(now);
         var longest = _alarms.IsSuspended ? null : checks.MaxBy(static check => check.Held.OnSeconds)?.Held;
-        var last = new UnusualMemory(longest, _isJudged ? _judged.Widen(_window) : null)
+        var last = new UnusualMemory(longest, _isJudged ? _windows.Whole : null)
         {
             Checks = checks.Length == 0 ? null : checks,
             IsSuspended = _alarms.IsSuspended,
@@ -436,7 +501,15 @@ internal sealed class UsualWatch
         };
         var differences = _differences.Length == 0 ? null : _differences;
         var learned = _usual.Save() with { Values = [.. _terms.Values], Judged = _judged.Some, Differences = differences };
-        return (learned with { Homes = _hold.Homes.With(Names.Length, Names.Length), Hold = _hold.Save(now) }, last);
+        return (
+            learned with
+            {
+                Homes = _hold.Homes.With(Names.Length, Names.Length),
+                Hold = _hold.Save(now),
+                Points = _rise.Save(now),
+            },
+            last
+        );
     }
 
     /// <summary>The state of the daily checks; null without them. From this call on it counts as stored.</summary>
@@ -451,7 +524,8 @@ internal sealed class UsualWatch
 
     private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
 
-    private IReadOnlyList<UsualRange> JudgedRanges() => RangesOf(_window);
+    private IEnumerable<float[]> Seen(IEnumerable<float[]> windows) =>
+        windows.Select(_windows.Of).Where(static window => window.AsSpan().ContainsAnyExcept(float.NaN));
 
     private IReadOnlyList<UsualRange> RangesOf(float[] window) =>
         _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(window);
@@ -486,7 +560,7 @@ internal sealed class UsualWatch
 
     private HistoryRow ForFit(HistoryRow row)
     {
-        var whole = Whole(_judged.Narrow(row.Values));
+        var whole = Whole(_windows.Of(row.Values));
         var values = _detector.Levels?.Spikes.Without(whole) ?? whole;
         return values == row.Values ? row : row with { Values = values };
     }

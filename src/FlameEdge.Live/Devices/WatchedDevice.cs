@@ -326,12 +326,14 @@ internal sealed class WatchedDevice
     )
     {
         _clock.NoteWindow(now);
+        named =
+            named is { } fault && model.IsLive && _terms.AlarmClasses.Contains(fault.Class) && _usual.IsExplained(features) ? null : named;
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
         var compared = _numbers.Take(features, samples ?? features, now);
         if (
             !IsPaused
             && !_terms.IsMedia
-            && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question
+            && _changes.Take(_usual.Comparable(features), _usual.IsLearning, now, utc, States.ModeCount) is { } question
             && !_classes.ShowsFault
         )
         {

@@ -75,7 +75,7 @@ internal sealed class ReplayIntake
     private void TakeWindow(string device, double[] values)
     {
         var signs = default(FieldSigns);
-        for (var value = 0; value < values.Length; value++)
+        for (var value = 0; value < _plan.Dataset.Fields.Count * _monitor.Terms.ValuesOfField; value++)
         {
             signs = MessageSigns.Join(signs, _signs.Of(value / _monitor.Terms.ValuesOfField, !double.IsNaN(values[value])));
         }

@@ -10,6 +10,7 @@ namespace FlameEdge.Live.Playing;
 internal sealed record ReplayPlan(TelemetrySettings Dataset, MonitorSettings Monitor, IReadOnlyList<string> Devices)
 {
     /// <summary>True if each row is a finished window, with the values that <see cref="WindowFeatures.NamesOf"/> names.</summary>
+    /// <remarks>All values of <see cref="WindowFeatures.BesideOf"/> may follow them.</remarks>
     public bool HasWindows { get; init; }
 
     /// <summary>True if the rows come in bursts, each of which fills a window.</summary>

@@ -12,6 +12,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     private readonly Queue<float[]> _latest = [];
     private readonly List<TelemetryRow> _rows = [];
     private readonly TelemetrySettings _watched = settings.Watched();
+    private readonly int[] _point = [.. (settings.OperatingPoint ?? []).Select(name => fields.ToList().IndexOf(name))];
     private bool _remembersLatest;
 
     /// <summary>The class that each device shows.</summary>
@@ -65,6 +66,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
 
         var features = WindowFeatures.Of(settings, window.Fields, window.Weights);
         var measured = Numbers?.Take(device, window, features);
+        var beside = _point.Length == 0 ? measured?.Values ?? [] : [.. measured?.Values ?? [], .. _point.Select(window.MeanOf)];
         var level = LevelOf(device);
         var isWatched = Observer is not null || Learner is not null || _remembersLatest;
         var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
@@ -72,7 +74,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         // A monitor evaluates the current state, so it only stores the windows of a backlog, and does not receive late ones.
         if (window.EarlierSeconds is { } seconds)
         {
-            Observer?.TakeEarlier(device.Name, watched, measured?.Values ?? [], seconds);
+            Observer?.TakeEarlier(device.Name, watched, beside, seconds);
         }
         else if (!window.IsLate)
         {
@@ -81,7 +83,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
             // The learner is first: the monitor asks it for the window's class.
             Learner?.See(level, watched);
             Observer?.NoteBurst(device.Name, window.Fields);
-            Observer?.Take(device.Name, watched, measured?.Values ?? [], settings.IsRaw ? features : []);
+            Observer?.Take(device.Name, watched, beside, settings.IsRaw ? features : []);
         }
 
         if (label is { } known)

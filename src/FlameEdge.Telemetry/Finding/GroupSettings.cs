@@ -25,6 +25,12 @@ internal static class GroupSettings
         }
 
         var (names, areCounters) = FieldsOf(traces, leftOut);
+        if (drafts.Count > 0 && !names.Except(OperatingFields.Among(names)).Any())
+        {
+            // The signal's dataset reads its operating point.
+            return drafts;
+        }
+
         var most = TelemetryChecks.MaximumFields;
         var parts = names.Chunk(most).Take(product is null && !names.TrueForAll(IsRegister) ? 1 : names.Count).ToList();
         leftOut.AddRange(names.Skip(most * parts.Count).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));

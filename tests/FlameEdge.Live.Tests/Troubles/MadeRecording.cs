@@ -8,7 +8,8 @@ namespace FlameEdge.Tests.Live.Troubles;
 /// <summary>Plays made rows of one machine with the defaults of <c>flame-edge watch --file</c>. Times are days since a Monday.</summary>
 internal static class MadeRecording
 {
-    private static readonly DateTimeOffset s_start = new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero);
+    /// <summary>The time of the first row.</summary>
+    public static readonly DateTimeOffset Start = new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>Returns the alarms.</summary>
     /// <param name="valuesAt">Gives the row of a time.</param>
@@ -31,8 +32,8 @@ internal static class MadeRecording
         var monitor = MonitorReading.Read(Encoding.UTF8.GetBytes("""[{"dataset":"d","alarm":{"acceptAfter":"24h"}}]""")).Monitors[0];
         var rows = Enumerable
             .Range(0, (int)(days / step.TotalDays))
-            .Select(row => new RecordedRow(s_start + (step * row), 0, valuesAt((step * row).TotalDays)));
-        var replay = new Replay(new(dataset, monitor, ["a"]), s_start, static _ => { }, static _ => { })
+            .Select(row => new RecordedRow(Start + (step * row), 0, valuesAt((step * row).TotalDays)));
+        var replay = new Replay(new(dataset, monitor, ["a"]), Start, static _ => { }, static _ => { })
         {
             Shift = answerAfter is { } after ? new(TimeSpan.FromDays(after), [], new(step, TimeSpan.Zero)) : null,
         };
@@ -40,10 +41,10 @@ internal static class MadeRecording
     }
 
     /// <summary>When an alarm was published.</summary>
-    public static double Began(this PlayedAlarm alarm) => (alarm.From - s_start).TotalDays;
+    public static double Began(this PlayedAlarm alarm) => (alarm.From - Start).TotalDays;
 
     /// <summary>When an alarm ended.</summary>
-    public static double Ended(this PlayedAlarm alarm) => (alarm.To - s_start).TotalDays;
+    public static double Ended(this PlayedAlarm alarm) => (alarm.To - Start).TotalDays;
 
     /// <summary>A line for each alarm.</summary>
     public static string Lines(this IEnumerable<PlayedAlarm> alarms) =>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Live.Detecting.Points;
 
 namespace FlameEdge.Live.Detecting.Levels;
 
@@ -35,6 +36,10 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
     /// <summary>Ranges without values.</summary>
     public static HomeRanges None => new([], [], [], [], []);
 
+    /// <summary>What the first values mean. Twice the vibration is gross, however wide its range is.</summary>
+    [JsonIgnore]
+    public ValueKind[] Kinds { get; init; } = [];
+
     /// <summary>A copy with the values of these places; -1 is a new value.</summary>
     public HomeRanges Pick(int[] places) =>
         new(
@@ -46,7 +51,11 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
         );
 
     /// <summary>A copy with so many values, of which the first ones stay.</summary>
-    public HomeRanges With(int kept, int count) => Pick([.. Enumerable.Range(0, count).Select(value => value < kept ? value : -1)]);
+    public HomeRanges With(int kept, int count) =>
+        Pick([.. Enumerable.Range(0, count).Select(value => value < kept ? value : -1)]) with
+        {
+            Kinds = Kinds,
+        };
 
     /// <summary>Follows the modes of a fit. A value that has moved is followed slowly, until it is back.</summary>
     /// <param name="isAnswered">True for a value of which people have called a gross level usual.</param>
@@ -63,19 +72,31 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
     /// <returns>NaN if that is not known.</returns>
     public double WidthsOutside(int value, double number, ReadOnlySpan<OperatingMode> modes)
     {
-        var above = (number - Highs[value]) / Widths[value];
+        var above = (number - Highs[value]) / WidthAbove(value, Highs[value], Widths[value]);
         var below = (Lows[value] - number) / Widths[value];
         foreach (var mode in modes)
         {
             if (mode.IsKept && (mode.Lows[value], mode.Highs[value]) is (not float.NaN and var low, var high))
             {
                 var width = Math.Max(Widths[value], Math.Min((double)high - low, MostAnsweredWidth * Math.Abs(((double)low + high) / 2)));
-                above = Math.Min(above, (number - high) / width);
+                above = Math.Min(above, (number - high) / WidthAbove(value, high, width));
                 below = Math.Min(below, (low - number) / width);
             }
         }
 
         return Math.Max(above, below);
+    }
+
+    private double WidthAbove(int value, double high, double width)
+    {
+        if (value >= Kinds.Length || Kinds[value] is not { IsVibration: true } kind)
+        {
+            return width;
+        }
+
+        // A value that varies by more than its size must leave its range by a whole width.
+        var doubled = kind.ValueOf(kind.Times(kind.LevelOf(high - (width / 2)), RiseRule.Factor));
+        return Math.Min(width, Math.Max(doubled - high, width) / GrossValue.GrossWidths);
     }
 
     private static float[] Pick(float[] row, int[] places) =>

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting.Points;
 using static FlameEdge.Live.Detecting.Levels.GrossValue;
 
 namespace FlameEdge.Live.Detecting.Levels;
@@ -33,6 +34,12 @@ internal sealed class LevelHold
 
     /// <summary>What gross changes are measured from.</summary>
     public HomeRanges Homes { get; private set; }
+
+    /// <inheritdoc cref="HomeRanges.Kinds"/>
+    public ValueKind[] Kinds
+    {
+        init => Homes = Homes with { Kinds = value };
+    }
 
     /// <summary>The timers of the held alarm.</summary>
     public HeldState Alarm => _alarm[Check.Range];

@@ -118,6 +118,7 @@ internal sealed class LevelAcceptance(
     /// <param name="rows">The device's history, back to the series and to <see cref="MovingValues.Reach"/>.</param>
     public LiveAlarmEnd? TryAccept(LiveAlarm cause, IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
     {
+        rows = usual.AtThisPoint(rows);
         HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
 
         // A check may stay on for hours after its value is back. Then there is nothing to accept.

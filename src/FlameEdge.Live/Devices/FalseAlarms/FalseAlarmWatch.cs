@@ -37,7 +37,7 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
             return;
         }
 
-        Cover = hasAlarm || usual.IsHolding || usual.IsDrifting ? null : Cover;
+        Cover = hasAlarm || usual.IsHolding || usual.IsDrifting || usual.IsOnlyRisen ? null : Cover;
         if (_version == usual.Version)
         {
             return;

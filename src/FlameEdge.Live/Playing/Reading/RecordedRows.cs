@@ -142,10 +142,10 @@ internal sealed class RecordedRows : IDisposable
         }
     }
 
-    /// <summary>Leaves out all other fields.</summary>
+    /// <summary>Leaves out all other fields, and gives these their order.</summary>
     public void Keep(IReadOnlyCollection<string> fields)
     {
-        _used = Array.FindAll(_used, field => fields.Contains(AllFields[field]));
+        _used = [.. fields.Select(name => Array.Find(_used, field => AllFields[field] == name))];
         Fields = Array.ConvertAll(_used, field => AllFields[field]);
     }
 

@@ -46,6 +46,7 @@ internal sealed class DatasetDescriber(
         AddDevices(keys.Monitor, devices, settings, guessed ?? []);
         _offline.Add(keys.Telemetry, settings, devices);
         AddAlarmTopic(keys.Telemetry, settings, read);
+        AddOperatingPoint(keys.Telemetry, settings, read);
         return keys;
     }
 
@@ -111,6 +112,18 @@ internal sealed class DatasetDescriber(
         }
 
         return device;
+    }
+
+    private void AddOperatingPoint(JsonObject telemetry, TelemetrySettings settings, List<TopicTrial> read)
+    {
+        if (settings is { IsMedia: false, HasOnlyStates: false })
+        {
+            var own = read.SelectMany(topic => _sources[topic.Topic.Name]).Distinct().ToList();
+            var hasSignal = (RawSignal.Of(own) ?? RawSignal.SpectrumOf(own)) is not null;
+            var sent = own.SelectMany(static source => source.Fields).Where(static one => one.Samples <= 1).Select(static one => one.Name);
+            var values = settings.Filter.Length > 0 ? [.. sent] : settings.Fields;
+            DescribedKeys.Set(telemetry, OperatingFields.Proposed(values, settings.Fields, hasSignal), OperatingFields.Key);
+        }
     }
 
     private void AddAlarmTopic(JsonObject telemetry, TelemetrySettings settings, List<TopicTrial> read)

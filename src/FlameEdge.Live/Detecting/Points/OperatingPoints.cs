@@ -1,0 +1,260 @@
+using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Detecting.Points;
+
+/// <summary>
+/// Learns a machine's operating points, and converts each window to one of them, its home. So the modes and all checks see a machine that
+/// never changes its speed. Without fields, and for a window that lacks them, nothing is converted.
+/// </summary>
+/// <remarks>Not thread-safe.</remarks>
+internal sealed class OperatingPoints
+{
+    // Windows belong to a point within this part of its speed. A load changes vibration less, so its steps are wider.
+    private const double Tolerance = 0.04;
+    private const double LoadWeight = 0.4;
+
+    // A drive from 600 to 3000 rpm has about 30 points.
+    private const int MaxPoints = 48;
+
+    // The checks begin once this part of the windows is of known points. From a few windows a day, they would learn far too narrow limits.
+    private const double KnownPart = 0.8;
+
+    // A machine stands at this part of home's speed.
+    private const double Standing = 0.03;
+
+    // A fault that is found at a new point is looked for again within this many tolerances.
+    private const double Nearby = 6;
+
+    // An answer about this many new points is about the machine, and not about one of its speeds.
+    private const int PointsOfMachine = 3;
+    private const double LeastScale = 1e-3;
+
+    private readonly string[] _fields;
+    private readonly string[] _names;
+    private readonly bool[] _isSpeed;
+    private readonly List<OperatingPoint> _points;
+    private readonly float[] _shift;
+    private OperatingPoint? _home;
+
+    /// <param name="fields">The fields that set a point.</param>
+    /// <param name="names">The values of a window.</param>
+    /// <param name="memory">The stored state for these fields and values; null for none.</param>
+    public OperatingPoints(IReadOnlyList<string> fields, IReadOnlyList<string> names, PointMemory? memory)
+    {
+        _fields = [.. fields];
+        _names = fields.Count == 0 ? [] : [.. names];
+        _isSpeed = Array.ConvertAll(_fields, OperatingFields.IsSpeed);
+        _points = [.. memory?.Points ?? []];
+        _shift = memory?.Shift ?? new float[_names.Length];
+        _home = memory?.Home is { } home ? _points.ElementAtOrDefault(home) : null;
+        Kinds = ValueKind.Of(_names);
+    }
+
+    /// <summary>What each value means; empty without fields.</summary>
+    public ValueKind[] Kinds { get; }
+
+    /// <summary>The number of windows that all points have learned.</summary>
+    public int Windows => _points.Sum(static point => point.Windows);
+
+    /// <summary>The points that the checks know; none before the first one.</summary>
+    public IEnumerable<float[]> Known => _points.Where(point => point.IsKnown && _home is not null).Select(static point => point.At);
+
+    /// <summary>The point at which the machine has been seen most; null for none.</summary>
+    public OperatingPoint? Commonest => _home ?? _points.MaxBy(static point => point.Windows);
+
+    /// <summary>True if a window has none of the fields.</summary>
+    public static bool IsMissing(float[] at) => Array.TrueForAll(at, float.IsNaN);
+
+    /// <summary>True if the machine stands still.</summary>
+    public bool IsStanding(float[] at)
+    {
+        for (var field = 0; field < at.Length; field++)
+        {
+            if (_isSpeed[field] && Math.Abs(at[field]) <= Standing * double.MaxNumber(Math.Abs(_home?.At[field] ?? 0), 0))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>True if the checks see the windows of this point. Until it has shown a second one, a machine is watched as it is.</summary>
+    public bool IsChecked(float[] at) =>
+        IsMissing(at)
+        || (!IsStanding(at) && (_home is null ? _points is [] || (_points is [_] && Find(at) is not null) : Find(at)?.IsKnown == true));
+
+    /// <summary>True at the point that the machine has shown most.</summary>
+    public bool IsCommonest(float[] at) => IsMissing(at) || (!IsStanding(at) && Find(at) == Commonest);
+
+    /// <summary>True if a window at one point can show that a fault of another point is over.</summary>
+    public bool IsLike(float[] fault, float[] at) =>
+        IsMissing(fault)
+        || IsMissing(at)
+        || (
+            IsStanding(fault) || IsStanding(at) ? IsStanding(fault) == IsStanding(at)
+            : Find(fault) is { IsKnown: true } known ? Find(at) == known
+            : Distance(fault, at) <= Nearby
+        );
+
+    /// <summary>A window as it would be at home. All values are missing where the checks do not judge.</summary>
+    public float[] ToHome(float[] window, float[] at)
+    {
+        if (!IsChecked(at))
+        {
+            return Row.Unknown<float>(window.Length);
+        }
+
+        if (Away(at) is not (var point, var home))
+        {
+            return window;
+        }
+
+        float[] converted = [.. window];
+        for (var value = 0; value < Math.Min(window.Length, Kinds.Length); value++)
+        {
+            var level = home.Means[value] + ((Kinds[value].LevelOf(window[value]) - point.Means[value]) * ScaleOf(point, home, value));
+            converted[value] = (float)Math.Clamp(Kinds[value].ValueOf(level), float.MinValue, float.MaxValue);
+        }
+
+        return converted;
+    }
+
+    /// <summary>The reverse of <see cref="ToHome"/>, for the place of a value and its number.</summary>
+    public Func<int, double, double> FromHome(float[] at) =>
+        Away(at) is (var point, var home)
+            ? (value, number) =>
+                value < 0 || value >= Kinds.Length || float.IsNaN(point.Means[value])
+                    ? number
+                    : Kinds[value]
+                        .ValueOf(point.Means[value] + ((Kinds[value].LevelOf(number) - home.Means[value]) / ScaleOf(point, home, value)))
+            : static (_, number) => number;
+
+    /// <summary>The nearest point, however far it is; null for none.</summary>
+    public OperatingPoint? Nearest(float[] at) => _points.MinBy(point => Distance(point.At, at));
+
+    /// <summary>The level that a value has at a point at present.</summary>
+    public double LevelOf(OperatingPoint point, int value) => point.Means[value] + _shift[value];
+
+    /// <summary>How many times the speed is that of a point; 1 without a speed.</summary>
+    public double Pace(OperatingPoint point, float[] at) =>
+        Array.IndexOf(_isSpeed, true) is >= 0 and var field && Ratio(field, at[field], point.At[field]) is > 0 and var ratio ? ratio : 1;
+
+    /// <summary>The product of the factors by which speed and load are higher than at a point.</summary>
+    public double Excess(OperatingPoint point, float[] at) =>
+        at.Index().Aggregate(1.0, (all, one) => all * double.MaxNumber(1, Ratio(one.Index, one.Item, point.At[one.Index])));
+
+    /// <summary>Learns a usual window.</summary>
+    /// <param name="hours">The time that it covers.</param>
+    public void Learn(float[] window, float[] at, double hours)
+    {
+        if (IsMissing(at) || IsStanding(at))
+        {
+            return;
+        }
+
+        var point = Find(at) ?? Add(at);
+        var levels = LevelsOf(window);
+        if (point.IsSettled)
+        {
+            Follow(point, levels, OperatingPoint.WeightOf(hours));
+            return;
+        }
+
+        point.Learn(levels, hours);
+        if (_home is null && _points.Sum(static one => one.IsKnown ? one.Windows : 0) >= KnownPart * Windows)
+        {
+            _home = Commonest;
+        }
+    }
+
+    /// <summary>Takes windows that a person has called usual as the machine's present levels.</summary>
+    /// <param name="hours">The time that each covers.</param>
+    public void Accept(IEnumerable<(float[] Window, float[] At)> windows, double hours)
+    {
+        var running = windows.Where(one => !IsMissing(one.At) && !IsStanding(one.At)).ToLookup(one => Find(one.At)?.IsKnown == true);
+        foreach (var (count, (window, at)) in running[true].Index())
+        {
+            Follow(Find(at) ?? Add(at), LevelsOf(window), 1.0 / (count + 1));
+        }
+
+        List<float[]> met = [];
+        foreach (var (_, at) in running[false].Where(one => !met.Exists(other => Distance(other, one.At) <= 2)))
+        {
+            met.Add(at);
+        }
+
+        var seen = running[false].Select(one => Find(one.At)).ToHashSet();
+        _points.RemoveAll(point => !point.IsKnown && (met.Count >= PointsOfMachine || seen.Contains(point)));
+        foreach (var (window, at) in running[false])
+        {
+            Learn(window, at, hours);
+        }
+    }
+
+    /// <summary>The state to store for a restart; null without fields.</summary>
+    public PointMemory? Save()
+    {
+        int[] all = [.. Enumerable.Range(0, _names.Length)];
+        int? home = _home is null ? null : _points.IndexOf(_home);
+        return _fields.Length == 0 ? null : new(_fields, _names, [.. _points.Select(point => point.Pick(all))], home, [.. _shift]);
+    }
+
+    // A level that varies more than at home is narrowed.
+    private static double ScaleOf(OperatingPoint point, OperatingPoint home, int value) =>
+        Math.Max(LeastScale, double.MinNumber(1, home.DeviationOf(value) / point.DeviationOf(value)));
+
+    private (OperatingPoint Point, OperatingPoint Home)? Away(float[] at) =>
+        _home is { } home && !IsMissing(at) && Find(at) is { IsKnown: true } point && point != home ? (point, home) : null;
+
+    // A known point comes first, so that a speed that varies a little does not stray to a new neighbour.
+    private OperatingPoint? Find(float[] at) =>
+        _points.Where(point => Distance(point.At, at) <= 1).MinBy(point => Distance(point.At, at) + (point.IsKnown ? 0 : 1));
+
+    private OperatingPoint Add(float[] at)
+    {
+        if (_points.Count >= MaxPoints && _points.Where(point => point != _home).MinBy(static one => one.Hours) is { } rarest)
+        {
+            _points.Remove(rarest);
+        }
+
+        _points.Add(new(at, Row.Unknown<float>(Kinds.Length), new float[Kinds.Length]));
+        return _points[^1];
+    }
+
+    // Without the shift, a point that is learned in summer would not fit a home that was learned in winter.
+    private double[] LevelsOf(float[] window) =>
+        [.. Kinds.Select((kind, value) => value < window.Length ? kind.LevelOf(window[value]) - _shift[value] : double.NaN)];
+
+    private void Follow(OperatingPoint point, double[] levels, double weight)
+    {
+        for (var value = 0; value < levels.Length; value++)
+        {
+            // A field that was added later gets its level here.
+            point.Means[value] = float.IsNaN(point.Means[value]) ? (float)levels[value] : point.Means[value];
+            var shift = (float)(_shift[value] + (weight * (levels[value] - point.Means[value])));
+            _shift[value] = float.IsFinite(shift) ? shift : _shift[value];
+        }
+    }
+
+    // In tolerances. A machine that turns the other way is at another point.
+    private double Distance(float[] one, float[] other)
+    {
+        var most = 0.0;
+        for (var field = 0; field < one.Length; field++)
+        {
+            var turned = _isSpeed[field] && one[field] * other[field] < 0 ? Nearby + 1 : 0;
+            most = double.MaxNumber(most, turned + (Math.Abs(Math.Log(Ratio(field, one[field], other[field]))) / Tolerance));
+        }
+
+        return most;
+    }
+
+    // A speed counts by its factor. A load may be zero, so it counts by its part of home's load, if that is larger.
+    private double Ratio(int field, double one, double other)
+    {
+        var size = double.MaxNumber(Math.Max(Math.Abs(one), Math.Abs(other)), Math.Abs(_home?.At[field] ?? 0));
+        return _isSpeed[field] ? Math.Abs(one / other) : Math.Exp(LoadWeight * (one - other) / size);
+    }
+}
