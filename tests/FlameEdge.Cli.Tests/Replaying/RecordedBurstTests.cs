@@ -22,7 +22,8 @@ public sealed class RecordedBurstTests : Tool
         Assert.Equal(Bursts, result.GetProperty("windows").GetInt32());
         Assert.Equal("""["x"] {"samples":1024} ["mean","std","spectrum"]""", Show(dataset, "fields", "window", "features"));
         Assert.Equal(3200, dataset.GetProperty("rateHz").GetDouble(), tolerance);
-        Assert.Contains("these columns are left out: rpm", result.GetProperty("notes").ToString(), StringComparison.Ordinal);
+        Assert.Equal("""["rpm"]""", Show(dataset, "operatingPoint"));
+        Assert.Contains("these columns are left out: temp", result.GetProperty("notes").ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,8 +77,8 @@ public sealed class RecordedBurstTests : Tool
             from sample in Enumerable.Range(0, lengthOf(burst))
             let time = DateTime.UnixEpoch.AddYears(56).AddHours(burst).AddTicks(sample * TimeSpan.TicksPerSecond / 3200)
             let text = time.ToString(format, System.Globalization.CultureInfo.InvariantCulture)
-            select FormattableString.Invariant($"{text}Z,{1480 + (burst % 3)},{random.NextDouble() - 0.5:F8}");
-        var file = Write("pump.csv", $"ts,rpm,x\n{string.Join('\n', lines)}");
+            select FormattableString.Invariant($"{text}Z,{1480 + (burst % 3)},{40 + (burst % 2)},{random.NextDouble() - 0.5:F8}");
+        var file = Write("pump.csv", $"ts,rpm,temp,x\n{string.Join('\n', lines)}");
 
         var (code, output, error) = await Outcome.OfAsync(["watch", "--out", Folder, "--file", file, "--format", "json", .. options]);
 
