@@ -116,7 +116,7 @@ public sealed class OperatingPointTests
         var alarms = await fan.PlayAsync(knowsSpeed: false);
 
         Assert.True(alarms.Any(static alarm => alarm.Began() is >= 7 and < 7.5), alarms.Lines());
-        Assert.True(stays == (alarms[0].Ended() > 13.9), alarms.Lines());
+        Assert.True(stays == (alarms.Last(one => one.IncidentId == alarms[0].IncidentId).Ended() > 13.9), alarms.Lines());
 
         Func<double[], double[]> Loaded(double times) => burst => Times(times * (0.86 + (0.28 * fan.Draw.NextDouble())))(burst);
     }
