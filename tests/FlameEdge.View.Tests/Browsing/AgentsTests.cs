@@ -84,7 +84,7 @@ public sealed class AgentsTests(Chromium chromium)
         await NoteAsync(second, BulletinTopic.OfFleet(new("controller"), BulletinKind.Config), """{"draining":["line-2"]}""");
 
         await tab.UntilAsync($"{States} === 'line-2 init'");
-        await tab.UntilTextAsync(".agent .state", "Starts, drained");
+        await tab.UntilTextAsync(".agent .runs", "drained");
     }
 
     /// <summary>An agent whose birth has what released agents send, and <paramref name="more"/>.</summary>

@@ -34,7 +34,7 @@ public sealed class LearningTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var controller = await fleet.AddAgentAsync("controller");
-        await AddGatewayAsync(fleet, "gw-1");
+        var gateway = await AddGatewayAsync(fleet, "gw-1");
         await AddGatewayAsync(fleet, "gw-2");
         var submitted = AcceptAsync(controller);
         await using var tab = await chromium.OpenAsync(fleet.Address);
@@ -47,13 +47,30 @@ public sealed class LearningTests(Chromium chromium)
         Assert.Contains(key, await submitted, StringComparison.Ordinal);
         await tab.GoToPartAsync(string.Empty);
         await tab.UntilAsync("!document.querySelector('#overview-view').hidden && document.querySelector('.together').hidden");
+
+        // Monitors keep the model of a deleted job.
+        await PostAsync(
+            gateway,
+            "press-gw-1",
+            new()
+            {
+                Device = "press-gw-1",
+                Since = OpenPage.Noon,
+                Class = "ok",
+                Place = "Hall 9",
+            }
+        );
+        await tab.UntilAsync("document.querySelector('#overview-view').innerText.includes('Hall 9')");
+        await controller.Bulletin.ClearAsync(BulletinTopic.OfJob(new("presses"), controller.Agent, BulletinKind.State), Token);
+        await tab.UntilAsync("!document.querySelector('.together').hidden");
     }
 
     [Fact]
     public async Task A_page_that_opens_later_shows_who_knows_what_and_its_story_has_no_request_in_vain()
     {
         await using var fleet = await StartAsync();
-        await PostJobAsync(await fleet.AddAgentAsync("controller"), null);
+        var controller = await fleet.AddAgentAsync("controller");
+        await PostJobAsync(controller, null);
         await AddSiteAsync(fleet, 0, new("ok", 115), new("bearing", 115) { CanHelp = true }, new("leak", 4) { HelpsFrom = 5 });
         var site = await AddSiteAsync(fleet, 1, new("ok", 58), new("leak", 0), new("bearing", 0) { From = "gw-1", Bytes = 536 });
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=presses"), Phone);
@@ -117,6 +134,10 @@ public sealed class LearningTests(Chromium chromium)
         await PostSiteAsync(site, 1, null);
         await tab.UntilAsync($"{TextsOf(".site .blank")} === 'No report of its faults'");
         Assert.Equal("gw-1 lends bearing, 536 bytes to gw-2", await tab.ReadAsync(TextsOf(".arrow")));
+
+        // A live site may have removed the fault since.
+        await PostJobAsync(controller, null, isLive: true);
+        await tab.UntilAsync("document.querySelector('.arrow') === null");
     }
 
     [Fact]
@@ -257,7 +278,7 @@ public sealed class LearningTests(Chromium chromium)
 
     private static string TextsOf(string selector) => $"[...document.querySelectorAll('{selector}')].map(one => one.textContent).join('|')";
 
-    private static async Task AddGatewayAsync(WatchedFleet fleet, string name)
+    private static async Task<MqttSession> AddGatewayAsync(WatchedFleet fleet, string name)
     {
         var agent = await fleet.AddAgentAsync(name);
         AgentBirth birth = new()
@@ -281,6 +302,7 @@ public sealed class LearningTests(Chromium chromium)
         var model = """{"model":"presses","datasetClasses":["ok"]}"""u8.ToArray();
         await agent.Live.PostAsync(new(agent.Agent, "presses", string.Empty, LiveKind.Model), model, Token);
         await PostAsync(agent, $"press-{name}", new() { Device = $"press-{name}", Since = OpenPage.Noon });
+        return agent;
     }
 
     private static async Task<MqttSession> AddSiteAsync(WatchedFleet fleet, int number, params SiteClass[] known)
@@ -312,7 +334,7 @@ public sealed class LearningTests(Chromium chromium)
         await agent.Bulletin.PostAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.State), json, Token);
     }
 
-    private static Task PostJobAsync(MqttSession controller, string? request)
+    private static Task PostJobAsync(MqttSession controller, string? request, bool? isLive = null)
     {
         JobStatus job = new()
         {
@@ -322,6 +344,7 @@ public sealed class LearningTests(Chromium chromium)
             Controller = "controller",
             Epoch = 1,
             Request = request,
+            IsLive = isLive,
         };
         var topic = BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State);
         return controller.Bulletin.PostAsync(topic, FleetJson.Write(job, FleetJson.Default.JobStatus), Token);

@@ -26,8 +26,8 @@ function stateOf({ condition, alerts }) {
     : "online";
 }
 
-/** The words for an agent's state. */
-export const wordsOf = agent => `${states[stateOf(agent)][0]}${agent.isDrained ? ", drained" : ""}`;
+/** The words that a row shows for an agent's state. */
+export const wordsOf = agent => `${states[stateOf(agent)][0]}${agent.isDrained ? " drained" : ""}`;
 
 /** The most urgent agent first; equal ones by name. */
 export const compare = (one, other) => ranks.indexOf(stateOf(one)) - ranks.indexOf(stateOf(other)) || names.compare(one.name, other.name);
@@ -50,13 +50,14 @@ export class AgentRow {
   /** Shows an agent with the devices that it watches. */
   update(agent, devices, isOpen) {
     const state = stateOf(agent);
-    const [, sign] = states[state];
+    const [word, sign] = states[state];
     const jobs = [...new Set(agent.work.filter(work => work.phase !== "done").map(work => `job ${work.job}`))];
     const more = agent.alerts.length > 1 ? ` (and ${agent.alerts.length - 1} more)` : "";
     this.element.dataset.state = state;
     this.#shape.firstChild.setAttribute("href", `#shape-${sign}`);
-    write(this.#cells.state, wordsOf(agent));
-    write(this.#cells.runs, [...devices.length > 0 ? [several(devices.length, "device")] : [], ...jobs].join(" · "));
+    write(this.#cells.state, word);
+    const runs = [agent.isDrained && "drained", devices.length > 0 && several(devices.length, "device"), ...jobs];
+    write(this.#cells.runs, runs.filter(Boolean).join(" · "));
     write(this.#cells.why, agent.alerts.length > 0 ? `${agent.alerts[0]}${more}` : agent.reason ?? "");
     write(this.#cells.version, agent.version.match(/\d+\.\d+\S*/)?.[0] ?? agent.version);
     this.#head.setAttribute("aria-expanded", isOpen);

@@ -180,7 +180,7 @@ export class JobView {
     // Packets do not show what a live site has removed since, so only its own report counts.
     this.knowledge.element.hidden = !isCanoe || (this.crew.hasEnded && (isLive || this.help.loans.length === 0));
     if (!this.knowledge.element.hidden) {
-      this.knowledge.show(sitesOf(this.crew, this.help.loans, this.#machines(), isLive), isLive ? workers : []);
+      this.knowledge.show(sitesOf(this.crew, this.help.loans, this.#machines(), this.row?.isLive), isLive ? workers : []);
     }
   }
 
