@@ -220,7 +220,7 @@ public sealed class LearningTests(Chromium chromium)
             await tab.ReadAsync("[...document.querySelectorAll('.result tbody :is(th, td)')].map(one => one.textContent).join('|')")
         );
         var version = Assert.Single(await client.ListVersionsAsync("pumps", Token));
-        await tab.UntilAsync($"/^{version.Name}current.+100.0 %$/.test(document.querySelector('.versions tbody')?.textContent)");
+        await tab.UntilAsync($"/^{version.Name}current.+100.0 %Download$/.test(document.querySelector('.versions tbody')?.textContent)");
         await tab.UntilAsync("document.querySelector('[aria-label^=Rounds] tbody')?.innerText.startsWith('Rounds 1 to 10')");
         Assert.Equal("true", await tab.ReadAsync(FitsWindow));
 

@@ -72,7 +72,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         }
 
         await tab.UntilAsync($"{Button}?.parentElement.innerText.includes('on 3 gateways')");
-        await tab.Page.EvaluateExpressionAsync($"{Button}.click()");
+        await tab.PressUntilTakenAsync(() => tab.Page.EvaluateExpressionAsync($"{Button}.click()"));
 
         // The button goes when the job exists, even if the answer comes too late for the page on a busy machine.
         await tab.UntilAsync($"location.hash === '#job=cnc' || !{Button}");

@@ -56,7 +56,7 @@ export class Together {
     const open = this.#jobs === null ? [] : this.#datasets().slice(0, mostDatasets);
     const key = JSON.stringify(open);
     if (this.#list.dataset.key !== key) {
-      if (this.#offers.size > 0) {
+      if ([...this.#offers.keys()].some((name, place) => name !== open[place]?.[0])) {
         this.#actions.move();
       }
 
