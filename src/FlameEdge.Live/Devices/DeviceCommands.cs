@@ -61,6 +61,10 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ["pause", var length] when Durations.TryParse(length, out var pause) => ForEach(meant, device =>
                 Pause(device, pause, now, utc)
             ),
+            ["pause", var length, "covered"] when Durations.TryParse(length, out var pause) => meant.FindAll(posts.Covers)
+                is [_, ..] covered
+                ? ForEach(covered, device => Pause(device, pause, now, utc))
+                : "there is no alarm that replaces those of single devices",
             ["resume"] => ForEach(meant, device => Resume(device, now)),
             ["test"] => ForEach(meant, device => Test(device, now)),
             ["limit", .. var limit] => Limit(level, meant, limit),

@@ -39,6 +39,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     /// <summary>The alarm of the dataset as a whole.</summary>
     public ImpairmentAlarm Impaired => impaired;
 
+    /// <inheritdoc cref="SharedAlarm.Covers"/>
+    public bool Covers(WatchedDevice device) => _shared.Covers(device);
+
     /// <summary>Restores a device of an earlier run.</summary>
     /// <param name="wasAnnounced">True if the broker retains a discovery message for the device.</param>
     public void Restore(WatchedDevice device, bool wasAnnounced)

@@ -37,6 +37,21 @@ public sealed class BreakTests
         Assert.Empty(agent.Kinds());
     }
 
+    [Fact]
+    public async Task The_pause_of_a_shared_alarm_ends_it_as_paused_and_spares_the_other_devices()
+    {
+        string[] devices = ["a", "b", "c", "d", "e", "f"];
+        var agent = PlayedPlant.Of(PlayedPlant.Measuring("'x'"), "'silentAfter':'10s'");
+        await agent.PlayAsync(s_second, s_second, () => Array.ForEach(devices, device => agent.Say($"'x':1", device)));
+        Assert.NotNull(agent.Monitor.Requests.Command("all", "pause 8h covered"));
+        await agent.PlayAsync(15 * s_second, s_second, () => Array.ForEach(devices[4..], device => agent.Say($"'x':1", device)));
+
+        await agent.CommandAsync("pause 8h covered", "all");
+
+        Assert.Equal(devices[..4], devices.Where(device => agent.Shown(device)!.Paused is not null));
+        Assert.Equal("paused", agent.Shown("all")!.Ended?.Reason);
+    }
+
     [Theory]
     [InlineData(false, 1)]
     [InlineData(true, 0)]

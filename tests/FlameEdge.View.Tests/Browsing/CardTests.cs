@@ -78,14 +78,14 @@ public class CardTests(Chromium chromium)
 
         await RaiseAsync(agent, "all", s_hot with { Kind = "silent" });
         await PostAsync(agent, "all", silent with { Device = "all", Covered = null, Incident = null });
-        var posted = await NextMessage.ListenAsync(agent, "m4", LiveKind.Command, "journal", "history");
+        var posted = await NextMessage.ListenAsync(agent, "all", LiveKind.Command, "journal", "history");
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.UntilTextAsync("#overview-view .counts", "6 machines · 4 silent");
         await tab.UntilTextAsync("#overview-view h2", "1 open incident");
 
         await tab.PressUntilTakenAsync(() => tab.PressAsync("Pause 8 hours"));
 
-        Assert.Equal("pause 8h", await posted);
+        Assert.Equal("pause 8h covered", await posted);
         await tab.UntilAsync(
             @"/^Sent: pause 8h for 4 machines: (m[1-4](, |\.$)){4}/.test(document.querySelector('.card .report').textContent)"
         );

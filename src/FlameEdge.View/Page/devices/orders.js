@@ -4,6 +4,7 @@ import { harmless } from "../base/actions.js";
 import { draftKey, draftOf } from "../base/drafts.js";
 import { answer, command } from "../base/requests.js";
 import { nameOf, several } from "../base/words.js";
+import { canBeAnswered } from "./answers.js";
 
 const mostNamed = 8;
 
@@ -50,28 +51,21 @@ export const pause = (row, label, length) =>
 
 /** Pauses the machines of an alarm. An alarm of the dataset as a whole has none of its own, and pauses all. */
 export function pauseAlarmed(row, label, length) {
-  const whole = pause(row, label, length);
   const covered = coveredBy(row);
-  return covered.length === 0 ? whole : {
-    ...whole,
-    reach: null,
-    send: () => sendToEach(row, id => command(id, `pause ${length}`)),
-    done: `Sent: pause ${length} for ${namesOf(covered)}.`,
-  };
+  return covered.length === 0 ? pause(row, label, length)
+    : { ...pause(row, label, `${length} covered`), reach: null, done: `Sent: pause ${length} for ${namesOf(covered)}.` };
 }
 
 /** Answers an alarm. Returns an error text or null. The id of a group's alarm is not that of its machines' alarms. */
-export const answerAlarm = (row, text, more = {}) => coveredBy(row).length === 0
-  ? answer(row.id, text, { alarm: row.alarm, ...more })
-  : sendToEach(row, id => answer(id, text, more));
+export async function answerAlarm(row, text, more = {}) {
+  if (coveredBy(row).length === 0) {
+    return answer(row.id, text, { alarm: row.alarm, ...more });
+  }
 
-const coveredBy = row => row.isGroup ? row.machines().filter(one => one.covered) : [];
-
-// One request serves if the alarm has all machines of the group.
-async function sendToEach(group, send) {
-  const covered = coveredBy(group);
-  for (const { id } of covered.length === group.machines().length ? [group] : covered) {
-    const problem = await send(id);
+  // An answer to the group also reaches the machines that have a card of their own.
+  const hasOthers = row.machines().some(one => !one.covered && canBeAnswered(one.alarm));
+  for (const { id } of hasOthers ? coveredBy(row) : [row]) {
+    const problem = await answer(id, text, more);
     if (problem !== null) {
       return problem;
     }
@@ -79,6 +73,8 @@ async function sendToEach(group, send) {
 
   return null;
 }
+
+const coveredBy = row => row.isGroup ? row.machines().filter(one => one.covered) : [];
 
 const withNote = (row, label, word, input, more) =>
   order(row, label, `${word} ${input.value.trim()}`.trim(), { typed: [input], done: `Sent: ${word}.`, ...more });

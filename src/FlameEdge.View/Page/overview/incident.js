@@ -66,11 +66,11 @@ export function handlingOf(row) {
 // The headline has named the first cause already.
 function firstOf(row, cause) {
   const reason = cause.kind === "class" && row.alarm?.kind === "class" ? row.alarm.because?.[0] : undefined;
-  if (reason || (cause.kind === "unusual" && cause.detail)) {
+  if (reason || (cause.kind === "unusual" && cause.detail && !row.isGroup)) {
     return (reason ? reasonOf(reason) : cause.detail) + remarkOf(cause);
   }
 
-  return cause.kind === "silent" ? capital(causeOf(row, cause)) : causeOf(row, cause);
+  return ["silent", "class"].includes(cause.kind) ? capital(causeOf(row, cause)) : causeOf(row, cause);
 }
 
 function reasonOf({ text, value, is, usual, unit }) {
