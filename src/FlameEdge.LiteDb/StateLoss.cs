@@ -111,7 +111,7 @@ internal static class StateLoss
             "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
             MonitorStore.Copies => "the devices that had no file yet",
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
-            "live_history" or "live_hours" or "live_states" or "live_forms" => "the history of devices",
+            "live_history" or "live_hours" or "live_states" or "live_changes" or "live_forms" => "the history of devices",
             Live.Samples.SampleStore.Collection => "the raw samples for late answers",
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
             Live.Journal.OwnJournal.Collection => "the start of the agent's alarms about itself",

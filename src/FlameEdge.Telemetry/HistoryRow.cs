@@ -14,4 +14,10 @@ internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUn
 
     /// <summary>The states that tell how the machine worked, such as <c>RUN</c>; null for none.</summary>
     public string? Mode { get; init; }
+
+    /// <summary>What the row stands for in a chart, such as all windows of its minute; null if that is the window alone.</summary>
+    public RowSpread? Spread { get; init; }
+
+    /// <summary>When a row arrived, if that was after its minute. The history does not store it.</summary>
+    public DateTimeOffset? Arrival { get; init; }
 }

@@ -21,9 +21,8 @@ internal interface IWindowObserver
     /// <summary>Follows each <see cref="TryBegin"/>. The observer may hold the receipt until the message's alarm is stored.</summary>
     void End(TopicMessage message) { }
 
-    /// <summary>Receives a window of a backlog.</summary>
-    /// <param name="seconds">Its time by the device's clock, in seconds since 1970.</param>
-    void TakeEarlier(string device, float[] features, double[] values, double seconds) { }
+    /// <summary>Receives a window of a backlog, or one that is older than others of its device.</summary>
+    void TakeEarlier(string device, float[] features, double[] values, WindowOrigin origin) { }
 
     /// <summary>A device has sent a message, with values or without.</summary>
     void NoteMessage(string device, FieldSigns fields);
@@ -75,6 +74,10 @@ internal interface IWindowObserver
     /// <param name="features">The window's watched features.</param>
     /// <param name="samples">[fields, samples]; empty without <c>features: samples</c>. The observer may keep the array.</param>
     void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values);
+
+    /// <summary>Receives a complete window with the time and the ends of its readings.</summary>
+    void Take(string device, float[] features, double[] values, float[] samples, WindowOrigin origin) =>
+        Take(device, features, values, samples);
 
     /// <summary>Receives a picture or a clip, and may take a model's time. The observer may keep only the rows.</summary>
     void Take(string device, MediaMessage media) => Take(device, media.Summary);

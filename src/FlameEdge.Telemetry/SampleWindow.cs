@@ -13,8 +13,11 @@ internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
     /// <summary>True if the device has newer windows already.</summary>
     public bool IsLate { get; init; }
 
-    /// <summary>For a window of a backlog, the time of its last reading in seconds since 1970; otherwise null.</summary>
-    public double? EarlierSeconds { get; init; }
+    /// <summary>True if the window has waited at the broker.</summary>
+    public bool IsBacklog { get; init; }
+
+    /// <summary>The time of its last reading by the device's clock, in seconds since 1970; null if readings have no time.</summary>
+    public double? OwnSeconds { get; init; }
 
     /// <summary>The mean of a field's values; NaN if it has none.</summary>
     public double MeanOf(int field) =>

@@ -276,7 +276,8 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         DateTimeOffset? until,
         bool isBrief,
         bool isHourly,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Action<LiveWindow>? noteCommon = null
     ) =>
         StreamAsync(
             (session, token) =>
@@ -285,6 +286,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
                     Until = until,
                     IsBrief = isBrief,
                     IsHourly = isHourly,
+                    NoteCommon = noteCommon,
                 }.ReadAsync(span, token),
             cancellationToken
         );

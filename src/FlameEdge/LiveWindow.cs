@@ -2,8 +2,8 @@ using FlameEdge.Live;
 
 namespace FlameEdge;
 
-/// <summary>A window of a device's telemetry that its agent has stored.</summary>
-/// <param name="Time">When the window was complete, by the agent's clock.</param>
+/// <summary>A window of a device's telemetry that its agent has stored, or the mean of several, such as those of a minute.</summary>
+/// <param name="Time">When the window, or one of the several, was complete, by the agent's clock.</param>
 /// <param name="Values">The values by name, such as <c>vibration.x std</c>. A missing value is NaN.</param>
 /// <param name="Usual">
 /// The usual range of each value that has one, in the device's present mode. All windows of one response share this object.
@@ -35,8 +35,11 @@ public sealed record LiveWindow(
     /// <summary>The usual ranges of the mode that the device was in at this window; null if the agent reports none.</summary>
     internal IReadOnlyDictionary<string, (double Low, double High)>? UsualThen { get; init; }
 
-    /// <summary>The lowest and the highest of each value; null unless the values are means of <see cref="Hours"/>.</summary>
+    /// <summary>The lowest and the highest of each value; null if no window of the reply is a mean.</summary>
     internal IReadOnlyDictionary<string, (double Low, double High)>? Extremes { get; init; }
+
+    /// <summary>The changes of the states that the device sends, oldest first.</summary>
+    internal IReadOnlyList<LiveStateChange> Changes { get; init; } = [];
 
     /// <summary>The hours from <see cref="Time"/> on that the values are means of; null for a single window.</summary>
     internal int? Hours { get; init; }

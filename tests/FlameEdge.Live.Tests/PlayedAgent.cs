@@ -20,7 +20,7 @@ namespace FlameEdge.Tests.Live;
 /// <summary>The way of a sensor's message through intake, monitor and store to the broker, on a test clock and in one thread.</summary>
 internal sealed class PlayedAgent
 {
-    private readonly TelemetrySettings _dataset;
+    private TelemetrySettings _dataset;
     private readonly MonitorSettings _settings;
     private TelemetryIntake _intake;
     private IntakeStore _store;
@@ -128,6 +128,16 @@ internal sealed class PlayedAgent
         _intake.Tick(isEnding: true);
         await _store.SaveAsync(0, isEnding: true, CancellationToken.None);
         await _run.EndAsync(CancellationToken.None);
+    }
+
+    /// <summary>Applies other settings of the dataset, as the running agent does.</summary>
+    public async Task ChangeAsync(TelemetrySettings dataset)
+    {
+        var former = Monitor;
+        await StopAsync();
+        _dataset = dataset;
+        await StartAsync();
+        Monitor.Recent.Continue(former.Recent);
     }
 
     /// <summary>Starts again with what is on disk.</summary>

@@ -18,10 +18,11 @@ internal static class TopicsPage
         ["usual"] = "Usual range of each value in the device's present mode. Only the first message has them.",
         ["days"] = "For how many days the agent stores hourly figures. Only the first message of a full reply has it.",
         ["hours"] = "With `hourly`: each row holds the means of so many hours from its time on. Only the first message has it.",
-        ["rows"] = "Rows of a time and its values; a missing value is `null`.",
+        ["rows"] = "Rows of a time and its values; a missing value is `null`. A row that stands for several windows has their means.",
         ["ranges"] = "Sets of usual ranges, each in the form of `usual`.",
         ["periods"] = "`[row, set, mode]`: from this row on, this set of `ranges` and this mode hold. Numbers count from 0.",
-        ["extremes"] = "With `hourly`: for each row, the lowest and the highest of each value.",
+        ["extremes"] = "For each row, the lowest and the highest of each value. A reply may lack them if each row is one reading.",
+        ["changes"] = "`[time, state, value]` of each change of a state, the oldest first. An unknown value is `null`.",
         ["shown"] = "`[field, name, unit, values]` of each field that has a shown name or a unit.",
         ["states"] = "What the device showed, the oldest first: [objects](#history-states). Only messages after those with rows have them.",
         ["falseAlarms"] = "The false alarms that the device remembers: [objects](#history-false-alarms). They follow the labels.",
@@ -146,14 +147,14 @@ internal static class TopicsPage
             "a1",
             ["vibration std"],
             [],
-            [new(time, [0.41f], false)],
+            [new(time, [0.41f], false) { Spread = new([0.4f], [0.41f], [0.42f], 2) }],
             [new() { Time = time }],
             ["bearing"],
             [new(time, time, "ok", 1)],
             new(400, [new([0.3f], [0.5f])])
             {
                 Hours = 1,
-                Extremes = [new([0.4f], [0.42f])],
+                Changes = [new(time, "door", "open")],
                 Shown = [new("vibration", new("Vibration", "mm/s") { Values = ["vibration mean"] })],
             }
         );

@@ -25,7 +25,7 @@ public interface IStateStore : IAsyncDisposable
 /// <summary>One change of a document.</summary>
 /// <param name="Collection">Letters, digits and underscores.</param>
 /// <param name="Key">Any text without a slash.</param>
-/// <param name="Document">JSON, or null to delete.</param>
+/// <param name="Document">JSON or other bytes, or null to delete. A manifest must be JSON.</param>
 /// <param name="IsManifest">
 /// True if the document is needed to rebuild a damaged database. It is then also stored as a separate file.
 /// </param>

@@ -15,10 +15,6 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>The longest interval between two turns. In a turn, the monitor evaluates all devices.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
 
-    // A backlog is no older than its session. A time beyond that comes from a wrong clock.
-    private static readonly TimeSpan s_oldestBacklog = TimeSpan.FromDays(2);
-    private static readonly TimeSpan s_clockAhead = TimeSpan.FromMinutes(1);
-
     // Up to this number, a turn of all devices costs little more than a turn of one.
     private const int FewDevices = 64;
 
@@ -53,7 +49,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         _start = time.GetTimestamp();
         var journal = new DatasetJournal(terms.Dataset, time);
         _posts = new(terms, time.GetUtcNow(), new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
-        Recent = new(terms.Values.Count + (terms.Raw?.Length ?? 0));
+        Recent = new(terms.Values, terms.Raw?.Length ?? 0);
         _devices = new(terms, _posts, Recent, journal);
         _bursts = new(terms.Fields.Count);
         _questions = new(terms, _devices);
@@ -220,21 +216,25 @@ internal sealed class DatasetMonitor : IWindowObserver
         released.ForEach(static receipt => receipt.Send());
     }
 
-    public void TakeEarlier(string device, float[] features, double[] values, double seconds)
+    public void TakeEarlier(string device, float[] features, double[] values, WindowOrigin origin)
     {
         Interlocked.Increment(ref _windows);
         LiveMetrics.AddWindows(_terms.Dataset, 1);
         lock (_gate)
         {
-            var utc = _time.GetUtcNow();
-            var age = (utc - DateTimeOffset.UnixEpoch).TotalSeconds - seconds;
-            if (age > -s_clockAhead.TotalSeconds && age < s_oldestBacklog.TotalSeconds && GetOrAdd(device, Now) is { } sender)
+            if (GetOrAdd(device, Now) is not { } sender)
+            {
+                return;
+            }
+
+            if (!origin.IsLate)
             {
                 CheckLimits(sender, features);
-                if (sender.TakeEarlier(_terms.Join(features, values), utc.AddSeconds(-Math.Max(0, age))) is { } row)
-                {
-                    Recent.Add(sender.Level, row, Now);
-                }
+            }
+
+            if (sender.TakeEarlier(_terms.Join(features, values), _time.GetUtcNow()) is { } row)
+            {
+                sender.Record.TakeLate(row, origin, Recent, Now);
             }
         }
     }
@@ -309,6 +309,8 @@ internal sealed class DatasetMonitor : IWindowObserver
             {
                 return;
             }
+
+            sender.Record.Follow(sender.States.Values, _time.GetUtcNow());
 
             // A fault during a pause changes no alarm, and the device may not send it again.
             if (sender.States.Faults.IsChanged)
@@ -392,7 +394,10 @@ internal sealed class DatasetMonitor : IWindowObserver
     public void Take(string device, float[] features, double[] values) => Take(device, features, values, []);
 
     /// <inheritdoc/>
-    public void Take(string device, float[] features, double[] values, float[] samples)
+    public void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values, samples, default);
+
+    /// <inheritdoc/>
+    public void Take(string device, float[] features, double[] values, float[] samples, WindowOrigin origin)
     {
         Interlocked.Increment(ref _windows);
         LiveMetrics.AddWindows(_terms.Dataset, 1);
@@ -411,7 +416,8 @@ internal sealed class DatasetMonitor : IWindowObserver
                 sender.Use(_model.Numbers, Now);
                 if (sender.Take(window, named, _model, Now, utc, raw) is { } row)
                 {
-                    Recent.Add(sender.Level, row, Now);
+                    // The clock of a replay follows its rows.
+                    sender.Record.Take(row, _terms.IsReplayed ? origin with { Seconds = null } : origin, Recent, Now);
                 }
 
                 _questions.Offer(sender, window, named, _model.AnswerClasses(_terms), utc);
@@ -442,6 +448,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             if (sender.Take(media.Summary, named, _model, Now, utc) is { } row)
             {
                 taken = (sender.Level, row);
+                sender.Record.TakeSummary(row);
                 foreach (var values in media.Rows)
                 {
                     Recent.Add(sender.Level, row with { Values = values }, Now);

@@ -122,7 +122,13 @@ internal sealed class DeviceTurns(
         }
 
         return OutputOf(
-            new(devices.TakeMemories(isAll, isLast, now, utc), rows, []) { Questions = questions.TakeMemory(), Causes = causes }
+            new(devices.TakeMemories(isAll, isLast, now, utc), rows, [])
+            {
+                Questions = questions.TakeMemory(),
+                Causes = causes,
+                Changes = TakeChanges(utc),
+                New = devices.TakeNew(),
+            }
         );
     }
 
@@ -146,14 +152,32 @@ internal sealed class DeviceTurns(
         var rows = new List<(string, HistoryRow)>();
         foreach (var device in devices.All)
         {
-            while (device.TakeRow(utc, isLast) is { } row)
+            if (device.Record.TakeRows(utc, isLast) is [_, ..] due)
             {
-                rows.Add((device.Level, row));
+                rows.AddRange(OfDevice(device, due));
             }
         }
 
         return rows;
     }
+
+    private List<(string, LiveStateChange)> TakeChanges(DateTimeOffset utc)
+    {
+        var changes = new List<(string, LiveStateChange)>();
+        foreach (var device in devices.All)
+        {
+            device.Record.Follow(device.States.Values, utc);
+            if (device.Record.TakeChanges() is [_, ..] changed)
+            {
+                changes.AddRange(OfDevice(device, changed));
+            }
+        }
+
+        return changes;
+    }
+
+    private static IEnumerable<(string, T)> OfDevice<T>(WatchedDevice device, IReadOnlyList<T> items) =>
+        items.Select(item => (device.Level, item));
 
     private List<(string, DateTimeOffset, DateTimeOffset)> Tick(List<WatchedDevice> due, TimeSpan now, DateTimeOffset utc)
     {

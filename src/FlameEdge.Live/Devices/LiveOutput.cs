@@ -16,6 +16,12 @@ internal sealed record LiveOutput(
     IReadOnlyList<LivePost> Posts
 )
 {
+    /// <summary>Changes of states for the history.</summary>
+    public IReadOnlyList<(string Level, LiveStateChange Change)> Changes { get; init; } = [];
+
+    /// <summary>The devices that have appeared for the first time, as topic levels.</summary>
+    public IReadOnlyList<string> New { get; init; } = [];
+
     /// <summary>The question state to store before a question is published; null if unchanged.</summary>
     public QuestionMemory? Questions { get; init; }
 

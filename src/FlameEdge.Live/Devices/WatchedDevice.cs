@@ -30,7 +30,6 @@ internal sealed class WatchedDevice
     private readonly NumberWatch _numbers = new();
     private readonly DeviceClock _clock;
     private readonly PendingAlarms _pending;
-    private readonly MinuteChoice _minute;
     private readonly DateTimeOffset? _receivedBefore;
     private TimeSpan? _receivedAt;
     private OpenQuestion? _savedQuestion;
@@ -94,7 +93,7 @@ internal sealed class WatchedDevice
             Fits = new(memory?.FitSeconds, now),
             Count = memory?.Lessons ?? 0,
         };
-        _minute = new(level);
+        Record = new(level);
         _since = memory?.Since ?? utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
         _shownClass = _classes.Class;
@@ -121,6 +120,9 @@ internal sealed class WatchedDevice
 
     /// <summary>Its part of the journal.</summary>
     public DeviceJournal Journal { get; }
+
+    /// <summary>What it adds to the history.</summary>
+    public DeviceRecord Record { get; }
 
     /// <summary>The classes that it shows.</summary>
     public ClassWatch Classes => _classes;
@@ -362,7 +364,6 @@ internal sealed class WatchedDevice
         }
 
         Bearing?.Judge(features, last.IsUnusual || _usual.OfLimit > 1 || _classes.ShowsFault || Limits.IsBroken, _usual.IsLearning);
-        _minute.Offer(last);
         _classes.Hints.Take(named, now, utc);
         Targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
         if (!last.IsUnusual)
@@ -379,7 +380,7 @@ internal sealed class WatchedDevice
         return last;
     }
 
-    /// <summary>Takes a window of a backlog into the history. It raises no alarm, and counts as usual only if it looks so.</summary>
+    /// <summary>Judges a late window, or one of a backlog. It raises no alarm, and counts as usual only if it looks so.</summary>
     /// <returns>The window as a row of the history; null during a pause.</returns>
     public HistoryRow? TakeEarlier(float[] features, DateTimeOffset time)
     {
@@ -389,16 +390,8 @@ internal sealed class WatchedDevice
         }
 
         var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_usual.IsBeyond(features);
-        var row = new HistoryRow(time, features, IsUnusual: !isUsual) { Mode = States.ModeText };
-        _minute.OfferEarlier(row);
-        return row;
+        return new(time, features, IsUnusual: !isUsual) { Mode = States.ModeText };
     }
-
-    /// <summary>Marks the window that waits for the history as unusual or usual, if it lies in this period.</summary>
-    public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => _minute.Mark(from, to, isUnusual);
-
-    /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
-    public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
     /// <summary>Reads the device's history, and returns its windows with the differences that <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>

@@ -18,6 +18,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     private readonly HashSet<string> _unsaved = new(StringComparer.Ordinal);
     private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
+    private readonly List<string> _new = [];
     private readonly FreedDevices _freed = new(terms, posts, journal);
     private readonly Successors _successors = new();
     private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
@@ -112,9 +113,10 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
-            device = Add(
-                new(composed, FreeLevel(composed), terms, journal, now, utc, _freed.Take(composed)) { Peers = _peers, Known = _known }
-            );
+            var level = FreeLevel(composed);
+            var memory = _freed.Take(composed);
+            device = Add(new(composed, level, terms, journal, now, utc, memory) { Peers = _peers, Known = _known });
+            _new.AddRange(memory is null ? [level] : []);
             _successors.Add(device, now);
             Note(device);
             posts.Announce(device);
@@ -162,8 +164,16 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <summary>Marks a device's windows in memory as unusual or usual for a period.</summary>
     public void Mark(WatchedDevice device, DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
-        device.Mark(from, to, isUnusual);
+        device.Record.Mark(from, to, isUnusual);
         recent.Mark(device.Level, from, to, isUnusual);
+    }
+
+    /// <summary>The levels of the devices that have appeared for the first time since the last call.</summary>
+    public string[] TakeNew()
+    {
+        string[] levels = [.. _new];
+        _new.Clear();
+        return levels;
     }
 
     /// <summary>Marks a device as changed, so that its state is stored.</summary>

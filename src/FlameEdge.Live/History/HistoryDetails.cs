@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.History;
 
-/// <summary>What a reply has beside its rows. The reply must have at most <see cref="HistoryParts.MaxRows"/> rows.</summary>
+/// <summary>What a reply has beside its rows.</summary>
 /// <param name="Days">For how many days the agent stores hourly figures.</param>
 /// <param name="Usual">The usual ranges of each row, or null for a row without them, as while the device learns.</param>
 internal sealed record HistoryDetails(int Days, IReadOnlyList<ValueRanges?> Usual)
@@ -8,8 +8,8 @@ internal sealed record HistoryDetails(int Days, IReadOnlyList<ValueRanges?> Usua
     /// <summary>The hours that each row stands for; null if the rows are windows.</summary>
     public int? Hours { get; init; }
 
-    /// <summary>The lowest and the highest values of each row; empty if the rows are windows.</summary>
-    public IReadOnlyList<ValueRanges> Extremes { get; init; } = [];
+    /// <summary>The changes of the states that the device sends.</summary>
+    public IReadOnlyList<LiveStateChange> Changes { get; init; } = [];
 
     /// <summary>The false alarms that the device remembers, whatever the period is.</summary>
     public IReadOnlyList<LiveFalseAlarm> FalseAlarms { get; init; } = [];

@@ -12,7 +12,7 @@ namespace FlameEdge.Live.History;
 /// <summary>Writes a device's history as messages that every broker accepts.</summary>
 internal static class HistoryParts
 {
-    /// <summary>The maximum number of rows in a reply. If there are more, this many are chosen evenly over time.</summary>
+    /// <summary>The maximum number of rows in a reply.</summary>
     public const int MaxRows = 500;
 
     private const int MaxBytes = 4096;
@@ -31,6 +31,7 @@ internal static class HistoryParts
         "periods",
         "extremes",
         "shown",
+        "changes",
         "states",
         "labels",
         "falseAlarms",
@@ -41,11 +42,11 @@ internal static class HistoryParts
     /// <param name="mark">The id that the client gave its request.</param>
     /// <param name="values">The names of a row's values. They are in the first message, with the usual ranges.</param>
     /// <param name="usual">The usual range of each value; empty while the ranges are not known.</param>
-    /// <param name="rows">The rows, oldest first.</param>
+    /// <param name="rows">The rows, oldest first. One with a spread shows its means and its extremes.</param>
     /// <param name="states">The device's earlier states, oldest first. They follow the rows in separate messages.</param>
     /// <param name="classes">The classes that answers can name. The last message lists as many as fit.</param>
     /// <param name="labels">The periods that people have labelled. They follow the states in separate messages.</param>
-    /// <param name="details">The usual ranges, the mode and the extremes of each row. They follow the rows in separate messages.</param>
+    /// <param name="details">The usual ranges and the mode of each row, and more. They follow the rows in separate messages.</param>
     public static IReadOnlyList<byte[]> Of(
         string mark,
         IReadOnlyList<string> values,
@@ -62,11 +63,16 @@ internal static class HistoryParts
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
         List<JsonObject> parts =
         [
-            .. Share([.. TimeSpread.Of(rows, MaxRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
+            .. Share([.. rows.Select(RowOf)], LengthOf(names) + LengthOf(limits))
                 .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) }),
         ];
         parts[0]["values"] = names;
         parts[0]["usual"] = limits;
+        if (rows.Any(static row => row.Spread is not null))
+        {
+            parts.AddRange(PartsOf("extremes", rows.Select(row => ExtremesOf(row, values.Count))));
+        }
+
         if (details is not null)
         {
             parts[0]["days"] = details.Days;
@@ -163,7 +169,7 @@ internal static class HistoryParts
 
         return PartsOf("ranges", ranges.Select(one => PairsOf(one, valueCount)))
             .Concat(PartsOf("periods", periods))
-            .Concat(PartsOf("extremes", details.Extremes.Select(one => PairsOf(one, valueCount))))
+            .Concat(PartsOf("changes", details.Changes.Select(ChangeOf)))
             .Concat(PartsOf("shown", details.Shown.Select(CaptionOf)));
     }
 
@@ -182,15 +188,18 @@ internal static class HistoryParts
                 .Take(valueCount),
         ]);
 
-    private static JsonNode RowOf(HistoryRow row) =>
-        new JsonArray([
-            JsonValue.Create(row.Time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)),
-            .. row.Values.Select(static value => Number(value)),
-        ]);
+    private static JsonArray ExtremesOf(HistoryRow row, int valueCount) =>
+        PairsOf(new(row.Spread?.Lows ?? row.Values, row.Spread?.Highs ?? row.Values), valueCount);
 
-    // A missing value is null. A float has six reliable digits.
-    private static JsonValue? Number(double value) =>
-        double.IsFinite(value)
-            ? JsonValue.Create(double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture))
-            : null;
+    private static JsonNode ChangeOf(LiveStateChange change) =>
+        new JsonArray(TimeOf(change.Time), JsonValue.Create(change.State), JsonValue.Create(change.Text));
+
+    private static JsonNode RowOf(HistoryRow row) =>
+        new JsonArray([TimeOf(row.Time), .. (row.Spread?.Means ?? row.Values).Select(static value => Number(value))]);
+
+    private static JsonValue TimeOf(DateTimeOffset time) =>
+        JsonValue.Create(time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture));
+
+    // The shortest text that gives the float back. A missing value is null.
+    private static JsonValue? Number(double value) => float.IsFinite((float)value) ? JsonValue.Create((float)value) : null;
 }

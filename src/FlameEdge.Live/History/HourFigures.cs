@@ -22,50 +22,24 @@ internal sealed record HourFigures(long Hour, float[] Means, ValueRanges Extreme
     public static DateTimeOffset StartOf(long hour) => DateTimeOffset.FromUnixTimeSeconds(hour * Seconds);
 
     /// <summary>The figures of each hour that has rows. The rows must be ordered by time.</summary>
-    public static IEnumerable<HourFigures> Of(IReadOnlyList<HistoryRow> rows, OperatingMode[] modes) =>
-        rows.Zip(UsualBands.Of(modes, rows))
-            .GroupBy(static row => HourOf(row.First.Time))
-            .Select(static hour =>
-                Join(
-                    hour.Key,
-                    [.. hour.Select(static row => row.First.Values)],
-                    hour.Select(static row => new ValueRanges(row.First.Values, row.First.Values)),
-                    hour.Select(static row => row.Second)
-                )
-            );
+    /// <param name="present">How many of the values are of present fields. Only these have usual ranges.</param>
+    public static IEnumerable<HourFigures> Of(IReadOnlyList<HistoryRow> rows, OperatingMode[] modes, int present) =>
+        from hour in rows.GroupBy(static row => HourOf(row.Time))
+        let spread = RowSum.Of([.. hour])
+        let usual = UsualBands.Of(
+            modes,
+            [.. hour.Select(row => row.Values.Length > present ? row with { Values = row.Values[..present] } : row)]
+        )
+        select new HourFigures(hour.Key, spread.Means, new(spread.Lows, spread.Highs), ValueRanges.Around(usual, present));
 
     /// <summary>Joins the figures of each stretch of so many hours. Each hour has the same weight.</summary>
     public static IEnumerable<HourFigures> InSteps(IEnumerable<HourFigures> hours, int step) =>
-        hours
-            .GroupBy(one => one.Hour / step * step)
-            .Select(static all =>
-                Join(
-                    all.Key,
-                    [.. all.Select(static one => one.Means)],
-                    all.Select(static one => one.Extremes),
-                    all.Select(static one => one.Usual)
-                )
-            );
+        from all in hours.GroupBy(one => one.Hour / step * step)
+        let spread = RowSum.Of([.. all.Select(static one => one.ToRow())])
+        let usual = ValueRanges.Around(all.Select(static one => one.Usual), spread.Means.Length)
+        select new HourFigures(all.Key, spread.Means, new(spread.Lows, spread.Highs), usual);
 
-    private static HourFigures Join(long hour, float[][] rows, IEnumerable<ValueRanges> extremes, IEnumerable<ValueRanges?> usual)
-    {
-        var means = new float[rows[0].Length];
-        for (var value = 0; value < means.Length; value++)
-        {
-            var sum = 0.0;
-            var count = 0;
-            foreach (var row in rows)
-            {
-                if (value < row.Length && float.IsFinite(row[value]))
-                {
-                    sum += row[value];
-                    count++;
-                }
-            }
-
-            means[value] = (float)(sum / count);
-        }
-
-        return new(hour, means, ValueRanges.Around(extremes, means.Length), ValueRanges.Around(usual, means.Length));
-    }
+    /// <summary>The figures as a row at the start of their hour.</summary>
+    public HistoryRow ToRow() =>
+        new(StartOf(Hour), Means, IsUnusual: false) { Spread = new(Extremes.Lows, Means, Extremes.Highs, Count: 1) };
 }

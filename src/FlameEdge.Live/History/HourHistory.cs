@@ -10,7 +10,7 @@ namespace FlameEdge.Live.History;
 /// It computes them from the stored windows after each day, so nothing waits in memory and a restart loses nothing. Days are removed by
 /// their count and not by their age, so a wrong clock removes only as many days as it adds.
 /// </remarks>
-/// <param name="values">The names of a window's values. Stored figures with other values are read by these names.</param>
+/// <param name="values">The names of a window's values. A day also keeps the figures of former fields.</param>
 /// <param name="windows">The stored windows of the last days.</param>
 internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyList<string> values, IWindowHistory windows)
 {
@@ -103,7 +103,8 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         for (var day = first / Day; day * Day < end; day++)
         {
             var fresh = await ComputeAsync(level, day, open, end, modes, cancellationToken);
-            var hours = await WithStoredAsync(fresh, level, day, cancellationToken);
+            var (names, all) = await WithStoredAsync(fresh, level, day, cancellationToken);
+            var hours = names == values ? all : all.Select(new ValuePlaces(names, values).Pick);
             found.AddRange(HourFigures.InSteps(hours.Where(one => one.Hour >= first && one.Hour < end), step));
         }
 
@@ -130,12 +131,25 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         }
     }
 
+    /// <summary>Lets the hours from this time on be computed again, because late rows are about to join them.</summary>
+    public async Task ReopenAsync(DateTimeOffset from, CancellationToken cancellationToken)
+    {
+        var index = await IndexAsync(cancellationToken);
+        var hour = HourFigures.HourOf(from);
+        _pass = hour < _pass?.End ? null : _pass;
+        if (hour < index.Done)
+        {
+            _index = index with { Done = hour };
+            await state.CommitAsync(index.Days.Length > 0 ? [ChangeOf(_index)] : [], cancellationToken);
+        }
+    }
+
     private static long FirstOpen(HourIndex index, long hour) => index.Done is { } done && done <= hour + 1 ? done : hour - Week;
 
     // With many devices and values the windows stay for less than a week, so their figures are stored more often.
     private bool IsDue(long? done, long hour, int devices)
     {
-        var reach = TimeSpan.FromMinutes(LiveHistory.MinutesOfPart * windows.Space.PartsKept(devices));
+        var reach = TimeSpan.FromMinutes(HistoryPart.Minutes * windows.Space.PartsKept(devices));
         var every = (long)Math.Clamp(reach.TotalHours / 2, 1, Day);
         return done is not { } last || hour < last || hour / every > last / every;
     }
@@ -156,11 +170,11 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
             changes.AddRange(Deletions(level, pass.Expired));
             foreach (var day in days)
             {
-                if (await ComputeAsync(level, day, pass.From, pass.End, modesOf(level), cancellationToken) is [_, ..] fresh)
+                if (await ComputeAsync(level, day, pass.From, pass.End, modesOf(level), cancellationToken) is { Hours: [_, ..] } fresh)
                 {
-                    var packed = HoursOfDay.Of(_forms.Key, await WithStoredAsync(fresh, level, day, cancellationToken));
-                    var json = JsonSerializer.SerializeToUtf8Bytes(packed, HistoryJson.Default.HoursOfDay);
-                    changes.Add(new(Collection, KeyOf(level, day), json));
+                    var (names, hours) = await WithStoredAsync(fresh, level, day, cancellationToken);
+                    changes.Add(new(Collection, KeyOf(level, day), HoursOfDay.Write(_forms.KeyOf(names), hours)));
+                    changes.AddRange(names == values ? [] : [_forms.Change(names)]);
                     written.Add(day);
                 }
             }
@@ -173,7 +187,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         // A dataset that has never had figures needs no index.
         if (changes.Count > 0 || (isLast && index.Days.Length > 0))
         {
-            await state.CommitAsync([.. changes, _forms.Change(), ChangeOf(next)], cancellationToken);
+            await state.CommitAsync([.. changes, _forms.Change(values), ChangeOf(next)], cancellationToken);
         }
 
         _index = next;
@@ -183,7 +197,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
     }
 
     // The figures of a day's hours from one hour until before another, from the stored windows.
-    private async Task<List<HourFigures>> ComputeAsync(
+    private async Task<NamedHours> ComputeAsync(
         string level,
         long day,
         long first,
@@ -194,30 +208,23 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
     {
         var from = HourFigures.StartOf(Math.Max(first, day * Day));
         var to = HourFigures.StartOf(Math.Min(end, (day + 1) * Day)).AddTicks(-1);
-        return from < to ? [.. HourFigures.Of(await windows.ReadAsync(level, from, to, cancellationToken), modes)] : [];
+        if (from >= to)
+        {
+            return new(values, []);
+        }
+
+        var (rows, others) = await windows.ReadWholeAsync(level, from, to, cancellationToken);
+        return new(ValuePlaces.Join(values, others), [.. HourFigures.Of(rows, modes, values.Count)]);
     }
 
-    private async Task<List<HourFigures>> WithStoredAsync(
-        List<HourFigures> fresh,
-        string level,
-        long day,
-        CancellationToken cancellationToken
-    )
+    private async Task<NamedHours> WithStoredAsync(NamedHours fresh, string level, long day, CancellationToken cancellationToken)
     {
-        var json = await state.ReadAsync(Collection, KeyOf(level, day), cancellationToken);
-        if (HistoryJson.Default.HoursOfDay.TryRead(json) is not { Form: not null, Hours: not null, Figures: not null } stored)
-        {
-            return fresh;
-        }
-
-        int[] places = [.. Enumerable.Range(0, values.Count)];
-        if (stored.Form != _forms.Key)
-        {
-            var names = await _forms.ReadAsync(stored.Form, cancellationToken) ?? [];
-            places = [.. values.Select(name => Array.IndexOf(names, name))];
-        }
-
-        return [.. fresh.UnionBy(stored.Read(day, places), static one => one.Hour).OrderBy(static one => one.Hour)];
+        var stored = HoursOfDay.Read(await state.ReadAsync(Collection, KeyOf(level, day), cancellationToken));
+        var storedNames = (stored is null ? null : await _forms.ReadAsync(stored.Form, cancellationToken)) ?? [];
+        var names = ValuePlaces.Join(fresh.Names, storedNames);
+        var older = (stored?.HoursOf(day) ?? []).Select(new ValuePlaces(storedNames, names).Pick);
+        var hours = fresh.Hours.Select(new ValuePlaces(fresh.Names, names).Pick).UnionBy(older, static one => one.Hour);
+        return new(names, [.. hours.OrderBy(static one => one.Hour)]);
     }
 
     private async ValueTask<HourIndex> IndexAsync(CancellationToken cancellationToken)
@@ -240,6 +247,9 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         days.Select(day => new StateChange(Collection, KeyOf(level, day), null));
 
     private string KeyOf(string level, long day) => $"{dataset}.{level}.{day}";
+
+    // The names begin with the present ones. They are the same object if there are no others.
+    private sealed record NamedHours(IReadOnlyList<string> Names, List<HourFigures> Hours);
 
     // The work for the hours from one until before another, and the devices that still wait for it.
     private sealed record Pass(long From, long End, long[] Expired, bool HasRoom, List<string> Levels)

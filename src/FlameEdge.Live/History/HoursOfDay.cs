@@ -1,8 +1,10 @@
 using System.Buffers.Binary;
+using FlameEdge.Files;
 
 namespace FlameEdge.Live.History;
 
 /// <summary>A device's hourly figures of one day on disk. Each figure is one byte: its place in the day's range of its value.</summary>
+/// <remarks>A document has a head, the number of hours, the hours and the figures. Releases up to 0.5.0 wrote this type as JSON.</remarks>
 /// <param name="Form">A hash of the names of the values.</param>
 /// <param name="Hours">The hours of the day that have figures, from 0.</param>
 /// <param name="Figures">For each value: the ends of the day's range as little-endian floats, then five bytes for each hour.</param>
@@ -20,8 +22,22 @@ internal sealed record HoursOfDay(string Form, byte[] Hours, byte[] Figures)
     /// <summary>The size of a whole day.</summary>
     public static long BytesOf(int valueCount) => BytesBesideFigures + ((long)valueCount * (Head + (HourFigures.PerDay * PerHour)));
 
+    /// <summary>Reads a document of any release; null if there is none, or if it has a later format.</summary>
+    public static HoursOfDay? Read(byte[]? document)
+    {
+        if (PackedHead.FormOf(document) is not { } form)
+        {
+            return HistoryJson.Default.HoursOfDay.TryRead(document) is { Form: not null, Hours: not null, Figures: not null } day
+                ? day
+                : null;
+        }
+
+        var rest = document.AsSpan(PackedHead.Bytes);
+        return new(form, rest.Slice(1, rest[0]).ToArray(), rest[(1 + rest[0])..].ToArray());
+    }
+
     /// <summary>Packs the hours of one day. There must be at least one.</summary>
-    public static HoursOfDay Of(string form, IReadOnlyList<HourFigures> hours)
+    public static byte[] Write(string form, IReadOnlyList<HourFigures> hours)
     {
         var valueCount = hours[0].Means.Length;
         var day = ValueRanges.Around(hours.SelectMany(static hour => new[] { hour.Extremes, hour.Usual }), valueCount);
@@ -33,54 +49,69 @@ internal sealed record HoursOfDay(string Form, byte[] Hours, byte[] Figures)
             BinaryPrimitives.WriteSingleLittleEndian(place, day.Lows[value]);
             BinaryPrimitives.WriteSingleLittleEndian(place[sizeof(float)..], day.Highs[value]);
             var at = Head;
-            foreach (var figures in hours.SelectMany(ListsOf))
+            foreach (var hour in hours)
             {
-                place[at++] = Pack(figures[value], day.Lows[value], day.Highs[value]);
+                var range = (day.Lows[value], day.Highs[value]);
+                place[at++] = Pack(hour.Means[value], range);
+                place[at++] = Pack(hour.Extremes.Lows[value], range, outwards: -1);
+                place[at++] = Pack(hour.Extremes.Highs[value], range, outwards: 1);
+                place[at++] = Pack(hour.Usual.Lows[value], range);
+                place[at++] = Pack(hour.Usual.Highs[value], range);
             }
         }
 
-        return new(form, [.. hours.Select(static hour => (byte)(hour.Hour % HourFigures.PerDay))], bytes);
+        return
+        [
+            .. PackedHead.Of(form),
+            (byte)hours.Count,
+            .. hours.Select(static hour => (byte)(hour.Hour % HourFigures.PerDay)),
+            .. bytes,
+        ];
     }
 
     /// <summary>Unpacks the hours.</summary>
     /// <param name="day">The number of the day since 1970.</param>
-    /// <param name="places">For each wanted value, its place among the stored ones; negative if it is not stored.</param>
-    public IEnumerable<HourFigures> Read(long day, int[] places) =>
+    public IEnumerable<HourFigures> HoursOf(long day) =>
         Hours.Select(
             (hour, index) =>
             {
                 var first = index * PerHour;
                 return new HourFigures(
                     (day * HourFigures.PerDay) + hour,
-                    Unpack(places, first),
-                    new(Unpack(places, first + 1), Unpack(places, first + 2)),
-                    new(Unpack(places, first + 3), Unpack(places, first + 4))
+                    Unpack(first),
+                    new(Unpack(first + 1), Unpack(first + 2)),
+                    new(Unpack(first + 3), Unpack(first + 4))
                 );
             }
         );
 
-    private static float[][] ListsOf(HourFigures hour) =>
-        [hour.Means, hour.Extremes.Lows, hour.Extremes.Highs, hour.Usual.Lows, hour.Usual.Highs];
-
-    private static byte Pack(double figure, double low, double high) =>
-        !double.IsFinite(figure) ? Missing
-        : high > low ? (byte)Math.Clamp(Math.Round((figure - low) / (high - low) * Steps), 0, Steps)
-        : (byte)0;
-
-    private float[] Unpack(int[] places, int figure) => Array.ConvertAll(places, place => Unpack(place, figure));
-
-    private float Unpack(int place, int figure)
+    // With a direction, the stored figure never lies on the other side of the true one.
+    private static byte Pack(float figure, (double Low, double High) range, int outwards = 0)
     {
-        var size = Head + (Hours.Length * PerHour);
-        if (place < 0 || (place + 1L) * size > Figures.Length)
+        if (!float.IsFinite(figure))
         {
-            return float.NaN;
+            return Missing;
         }
 
-        var bytes = Figures.AsSpan(place * size, size);
-        double low = BinaryPrimitives.ReadSingleLittleEndian(bytes);
-        double high = BinaryPrimitives.ReadSingleLittleEndian(bytes[sizeof(float)..]);
-        var packed = bytes[Head + figure];
-        return packed == Missing ? float.NaN : (float)(low + ((high - low) * packed / Steps));
+        var nearest = range.High > range.Low ? Math.Round((figure - range.Low) / (range.High - range.Low) * Steps) : 0;
+        var isInside = ((double)figure - FigureOf(nearest, range)) * outwards > 0;
+        return (byte)Math.Clamp(isInside ? nearest + outwards : nearest, 0, Steps);
+    }
+
+    private static float FigureOf(double steps, (double Low, double High) range) =>
+        (float)(((range.Low * (Steps - steps)) + (range.High * steps)) / Steps);
+
+    private float[] Unpack(int figure)
+    {
+        var size = Head + (Hours.Length * PerHour);
+        var figures = new float[Figures.Length / size];
+        for (var value = 0; value < figures.Length; value++)
+        {
+            var bytes = Figures.AsSpan(value * size, size);
+            var range = (BinaryPrimitives.ReadSingleLittleEndian(bytes), BinaryPrimitives.ReadSingleLittleEndian(bytes[sizeof(float)..]));
+            figures[value] = bytes[Head + figure] == Missing ? float.NaN : FigureOf(bytes[Head + figure], range);
+        }
+
+        return figures;
     }
 }

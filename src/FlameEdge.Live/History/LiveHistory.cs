@@ -1,16 +1,12 @@
-using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Stores one window per minute of the last seven days for each device of a dataset. Not thread-safe.</summary>
+/// <summary>Stores one row per minute of the last seven days for each device of a dataset. Not thread-safe.</summary>
 /// <remarks>Rows are stored in parts of ten minutes. If a week does not fit into <see cref="Space"/>, fewer parts stay.</remarks>
-/// <param name="values">The names of a window's values. Stored rows with other values are read by these names.</param>
+/// <param name="values">The names of a window's values. A part also keeps the values that it has under other names.</param>
 internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
     /// <summary>How far back the history reaches.</summary>
@@ -19,24 +15,22 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     /// <summary>The collection of the parts. Each can be read without the others.</summary>
     public const string Collection = "live_history";
 
-    /// <summary>The minutes that a part covers.</summary>
-    public const int MinutesOfPart = 10;
-
     /// <summary>The parts of a week.</summary>
-    public const int Parts = Days * 24 * 60 / MinutesOfPart;
+    public const int Parts = Days * 24 * 60 / HistoryPart.Minutes;
 
     private const int Days = 7;
 
     // After a start each device may have hundreds of old parts. Those of thousands of devices do not fit one commit.
     private const int MaxDeletedAtOnce = 8192;
 
-    // The bytes of a stored row besides its values.
-    private const int RowHead = 5;
     private readonly HistoryForms _forms = new(state, dataset, values);
-    private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> _open = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Part> _open = new(StringComparer.Ordinal);
 
     // For each device, the number of expired parts that may still be on disk.
     private readonly Dictionary<string, long> _outdated = new(StringComparer.Ordinal);
+
+    // For each device, the numbers before its oldest part. No fit searches there.
+    private readonly Dictionary<string, (long From, long Until)> _empty = new(StringComparer.Ordinal);
     private long _partsKept = Parts;
     private bool _isFormStored;
 
@@ -45,40 +39,47 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 
     /// <summary>The start of a device's history. The part with the newest row has replaced the part from seven days earlier.</summary>
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, long partsKept) =>
-        StartOf(Math.Max(NumberOf(now) - partsKept, NumberOf(newest) - Parts + 1));
+        HistoryPart.StartOf(Math.Max(NumberOf(now) - partsKept, NumberOf(newest) - Parts + 1));
 
-    /// <summary>The size of a part with a row in each minute.</summary>
-    public static long BytesOfPart(int valueCount) => MinutesOfPart * (RowHead + ((long)valueCount * sizeof(float)));
+    /// <inheritdoc/>
+    public void NoteNew(string level) => _empty.TryAdd(level, (long.MinValue, _open.ContainsKey(level) ? long.MinValue : long.MaxValue));
 
-    /// <summary>Adds rows, those of each device in the order of their times; durable on completion.</summary>
+    /// <summary>Adds rows; durable on completion. A late row joins the row that its minute has already.</summary>
     public async Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken)
     {
-        var changed = new Dictionary<string, (long Number, List<HistoryRow> Rows)>(StringComparer.Ordinal);
+        var changed = new Dictionary<(string Level, long Number), Part>();
         foreach (var (level, row) in rows)
         {
             var number = NumberOf(row.Time);
-            if (!_open.TryGetValue(level, out var part) || part.Number != number)
+            var present = NumberOf(row.Arrival ?? row.Time);
+            if (_open.GetValueOrDefault(level)?.Number is var last && last != present)
             {
                 // Counts the parts that have expired since the last part. After a start, any part may have expired.
-                var passed = Math.Max(0, number - part.Number);
-                _open[level] = part = (number, [.. await ReadAsync(level, number, cancellationToken)]);
-                _outdated[level] = _outdated.GetValueOrDefault(level) + passed;
+                _open[level] = changed.GetValueOrDefault((level, present))
+                    ?? await ReadAsync(level, present, withSpread: true, cancellationToken);
+                _outdated[level] = _outdated.GetValueOrDefault(level) + Math.Max(0, present - (last ?? 0));
             }
 
-            part.Rows.Add(row);
-            changed[KeyOf(level, number)] = part;
+            if (number == present || number > present - PartsKept())
+            {
+                var part = changed.GetValueOrDefault((level, number))
+                    ?? await ReadAsync(level, number, withSpread: true, cancellationToken);
+                Add(part, row);
+                changed[(level, number)] = part;
+            }
+
+            if (_empty.TryGetValue(level, out var empty) && number < empty.Until)
+            {
+                _empty[level] = (empty.From, number);
+            }
         }
 
         var changes = TakeOutdated();
-        changes.AddRange(changed.Select(part => new StateChange(Collection, part.Key, Write(part.Value.Rows, part.Value.Number))));
-        if (changes.Count > 0)
-        {
-            await state.CommitAsync(_isFormStored ? changes : [.. changes, _forms.Change()], cancellationToken);
-            _isFormStored = true;
-        }
+        changes.AddRange(changed.SelectMany(part => ChangesOf(part.Key.Level, part.Value)));
+        await CommitAsync(changes, cancellationToken);
     }
 
-    /// <summary>The rows of a device from one time to another, the oldest first.</summary>
+    /// <inheritdoc/>
     public async Task<IReadOnlyList<HistoryRow>> ReadAsync(
         string level,
         DateTimeOffset from,
@@ -87,17 +88,40 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     )
     {
         var found = new List<HistoryRow>();
-        await foreach (var (_, rows) in PartsAsync(level, from, to, cancellationToken))
+        var first = FirstOf(from, to);
+        var isKnown = _empty.TryGetValue(level, out var empty) && empty.From <= first;
+        long? oldest = null;
+        await foreach (
+            var part in PartsAsync(level, isKnown ? Math.Max(first, empty.Until) : first, to, withSpread: false, cancellationToken)
+        )
         {
-            found.AddRange(rows.Where(row => row.Time >= from && row.Time <= to));
+            oldest ??= part.Number;
+            found.AddRange(ValuePlaces.Narrow(part.Rows, part.Names, values).Where(row => row.Time >= from && row.Time <= to));
         }
 
-        // A question's window is stored a little later than other windows of its minute, so the rows need sorting.
-        found.Sort(static (one, other) => one.Time.CompareTo(other.Time));
-        return found;
+        if (!isKnown)
+        {
+            _empty[level] = (first, oldest ?? NumberOf(to) + 1);
+        }
+
+        return Sorted(found);
     }
 
-    /// <summary>Marks a device's rows in a period as unusual or usual. Returns true if any row has changed.</summary>
+    /// <inheritdoc/>
+    public async Task<(IReadOnlyList<HistoryRow> Rows, IReadOnlyList<string> Others)> ReadWholeAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
+    {
+        var parts = await PartsAsync(level, FirstOf(from, to), to, withSpread: true, cancellationToken).ToListAsync(cancellationToken);
+        var names = parts.Aggregate(values, static (all, part) => ValuePlaces.Join(all, part.Names));
+        var rows = parts.SelectMany(part => ValuePlaces.Convert(part.Rows, part.Names, names));
+        return (Sorted([.. rows.Where(row => row.Time >= from && row.Time <= to)]), [.. names.Skip(values.Count)]);
+    }
+
+    /// <inheritdoc/>
     public async Task<bool> MarkAsync(
         string level,
         DateTimeOffset from,
@@ -107,50 +131,86 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     )
     {
         var changes = new List<StateChange>();
-        await foreach (var (number, rows) in PartsAsync(level, from, to, cancellationToken))
+        await foreach (var part in PartsAsync(level, FirstOf(from, to), to, withSpread: true, cancellationToken))
         {
-            if (!rows.Any(IsOther))
+            if (part.Rows.Exists(IsOther))
             {
-                continue;
-            }
-
-            var marked = rows.Select(row => IsOther(row) ? row with { IsUnusual = isUnusual } : row).ToList();
-            changes.Add(new(Collection, KeyOf(level, number), Write(marked, number)));
-            if (_open.TryGetValue(level, out var part) && part.Number == number)
-            {
-                _open[level] = (number, marked);
+                part.Rows = part.Rows.ConvertAll(row => IsOther(row) ? row with { IsUnusual = isUnusual } : row);
+                changes.AddRange(ChangesOf(level, part));
             }
         }
 
-        if (changes.Count > 0)
-        {
-            await state.CommitAsync(changes, cancellationToken);
-        }
-
+        await CommitAsync(changes, cancellationToken);
         return changes.Count > 0;
 
         bool IsOther(HistoryRow row) => row.Time >= from && row.Time <= to && row.IsUnusual != isUnusual;
     }
 
-    /// <summary>Forgets a device.</summary>
+    /// <inheritdoc/>
     public async Task DropAsync(string level, CancellationToken cancellationToken)
     {
         _open.Remove(level);
         _outdated.Remove(level);
+        _empty.Remove(level);
         await state.CommitAsync(
             [.. Enumerable.Range(0, Parts).Select(number => new StateChange(Collection, KeyOf(level, number), null))],
             cancellationToken
         );
     }
 
-    private static long NumberOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / (60 * MinutesOfPart);
+    private static long NumberOf(DateTimeOffset time) => HistoryPart.NumberOf(time);
 
-    private static DateTimeOffset StartOf(long number) => DateTimeOffset.FromUnixTimeSeconds(number * 60 * MinutesOfPart);
+    // Late rows and the windows of questions are stored after newer ones.
+    private static List<HistoryRow> Sorted(List<HistoryRow> rows)
+    {
+        rows.Sort(static (one, other) => one.Time.CompareTo(other.Time));
+        return rows;
+    }
+
+    private void Add(Part part, HistoryRow row)
+    {
+        var minute = MinuteChoice.MinuteOf(row.Time);
+        var same = row.Arrival is null ? -1 : part.Rows.FindLastIndex(other => MinuteChoice.MinuteOf(other.Time) == minute);
+        var length = Space.MinutesOfSpread(_open.Count);
+        var shared = length > 1 && (row.Spread is not null || same >= 0) ? part.Rows.FindIndex(HasSpreadOfThatTime) : -1;
+        var joined = shared >= 0 ? shared : same;
+        row = part.Names == values ? row : new ValuePlaces(values, part.Names).Pick(row);
+        if (joined >= 0)
+        {
+            part.Rows[joined] = part.Rows[joined] with { Spread = RowSum.Of([part.Rows[joined], row]) };
+        }
+
+        if (same < 0)
+        {
+            part.Rows.Add(joined < 0 ? row : row with { Spread = null });
+        }
+
+        bool HasSpreadOfThatTime(HistoryRow other) =>
+            other.Spread is not null && MinuteChoice.MinuteOf(other.Time) / length == minute / length;
+    }
+
+    private IEnumerable<StateChange> ChangesOf(string level, Part part)
+    {
+        var document = HistoryPart.Write(_forms.KeyOf(part.Names), part.Number, part.Rows, part.Names.Count);
+        var change = new StateChange(Collection, KeyOf(level, part.Number), document);
+        return part.Names == values ? [change] : [change, _forms.Change(part.Names)];
+    }
+
+    private async Task CommitAsync(List<StateChange> changes, CancellationToken cancellationToken)
+    {
+        if (changes.Count > 0)
+        {
+            await state.CommitAsync(_isFormStored ? changes : [.. changes, _forms.Change(values)], cancellationToken);
+            _isFormStored = true;
+        }
+    }
 
     // A part replaces the one from seven days earlier, so no parts are left over after a device or the agent has stopped.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Parts}";
 
     private long PartsKept() => Space.PartsKept(_open.Count);
+
+    private long FirstOf(DateTimeOffset from, DateTimeOffset to) => Math.Max(NumberOf(from), NumberOf(to) - PartsKept());
 
     private List<StateChange> TakeOutdated()
     {
@@ -179,121 +239,51 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         return deletions;
     }
 
-    private async IAsyncEnumerable<(long Number, IReadOnlyList<HistoryRow> Rows)> PartsAsync(
+    // The parts that have rows.
+    private async IAsyncEnumerable<Part> PartsAsync(
         string level,
-        DateTimeOffset from,
+        long first,
         DateTimeOffset to,
+        bool withSpread,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        for (var number = Math.Max(NumberOf(from), NumberOf(to) - PartsKept()); number <= NumberOf(to); number++)
+        for (var number = first; number <= NumberOf(to); number++)
         {
-            yield return (
-                number,
-                _open.TryGetValue(level, out var part) && part.Number == number
-                    ? part.Rows
-                    : await ReadAsync(level, number, cancellationToken)
-            );
-        }
-    }
-
-    private async Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, long number, CancellationToken cancellationToken)
-    {
-        if (
-            await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json
-            || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part
-            || part.Number != number
-        )
-        {
-            return [];
-        }
-
-        return part.Form == _forms.Key
-            ? RowsOf(part, values.Count)
-            : Converted(part, await _forms.ReadAsync(part.Form, cancellationToken) ?? []);
-    }
-
-    // A value that the part lacks is missing.
-    private List<HistoryRow> Converted(HistoryPart part, string[] names)
-    {
-        int[] places = [.. values.Select(name => Array.IndexOf(names, name))];
-        return Array.TrueForAll(places, static at => at < 0)
-            ? []
-            : RowsOf(part, names.Length)
-                .ConvertAll(row => row with { Values = Array.ConvertAll(places, at => at < 0 ? float.NaN : row.Values[at]) });
-    }
-
-    private static List<HistoryRow> RowsOf(HistoryPart part, int valueCount)
-    {
-        var size = RowHead + (valueCount * sizeof(float));
-        var rows = new List<HistoryRow>(part.Rows.Length / size);
-        var mode = string.Empty;
-        for (var at = 0; at + size <= part.Rows.Length; at += size)
-        {
-            var row = part.Rows.AsSpan(at, size);
-            mode = part.Modes?.ElementAtOrDefault(rows.Count) ?? mode;
-            rows.Add(
-                new(
-                    StartOf(part.Number).AddMilliseconds(BinaryPrimitives.ReadInt32LittleEndian(row)),
-                    MemoryMarshal.Cast<byte, float>(row[RowHead..]).ToArray(),
-                    row[RowHead - 1] != 0
-                )
-                {
-                    Mode = mode.Length > 0 ? mode : null,
-                }
-            );
-        }
-
-        return rows;
-    }
-
-    private byte[] Write(List<HistoryRow> rows, long number)
-    {
-        var size = RowHead + (values.Count * sizeof(float));
-        var bytes = new byte[rows.Count * size];
-        foreach (var (index, row) in rows.Index())
-        {
-            var place = bytes.AsSpan(index * size, size);
-            BinaryPrimitives.WriteInt32LittleEndian(place, (int)(row.Time - StartOf(number)).TotalMilliseconds);
-            place[RowHead - 1] = row.IsUnusual ? (byte)1 : (byte)0;
-            MemoryMarshal.AsBytes(row.Values.AsSpan()).CopyTo(place[RowHead..]);
-        }
-
-        var part = new HistoryPart(_forms.Key, number, bytes) { Modes = ModesOf(rows) };
-        return JsonSerializer.SerializeToUtf8Bytes(part, HistoryJson.Default.HistoryPart);
-    }
-
-    private static string?[]? ModesOf(List<HistoryRow> rows)
-    {
-        string?[]? modes = null;
-        for (var at = rows.Count - 1; at >= 0; at--)
-        {
-            if (rows[at].Mode != (at == 0 ? null : rows[at - 1].Mode))
+            if (await ReadAsync(level, number, withSpread, cancellationToken) is { Rows.Count: > 0 } part)
             {
-                modes ??= new string?[at + 1];
-                modes[at] = rows[at].Mode ?? string.Empty;
+                yield return part;
             }
         }
+    }
 
-        return modes;
+    private async ValueTask<Part> ReadAsync(string level, long number, bool withSpread, CancellationToken cancellationToken)
+    {
+        if (_open.TryGetValue(level, out var open) && open.Number == number)
+        {
+            return open;
+        }
+
+        if (
+            HistoryPart.Read(await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken)) is not { } stored
+            || stored.Number != number
+            || await _forms.ReadAsync(stored.Form, cancellationToken) is not { } names
+        )
+        {
+            return new(number, values, []);
+        }
+
+        var all = ValuePlaces.Join(values, names);
+        return new(number, all, ValuePlaces.Convert(stored.RowsOf(names.Count, withSpread), names, all));
+    }
+
+    // The names begin with the present ones. They are the same object if the part has no others.
+    private sealed class Part(long number, IReadOnlyList<string> names, List<HistoryRow> rows)
+    {
+        public long Number => number;
+
+        public IReadOnlyList<string> Names => names;
+
+        public List<HistoryRow> Rows { get; set; } = rows;
     }
 }
-
-/// <summary>Ten minutes of a device on disk.</summary>
-/// <param name="Form">A hash of the names of the rows' values.</param>
-/// <param name="Number">The number of the ten-minute period since 1970.</param>
-/// <param name="Rows">For each row: milliseconds since the part's start, a flag for unusual, and little-endian floats.</param>
-internal sealed record HistoryPart(string Form, long Number, byte[] Rows)
-{
-    /// <summary>The mode of each row up to the last change: null if it is unchanged, and empty for none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string?[]? Modes { get; init; }
-}
-
-/// <summary>JSON of the history, source-generated.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
-[JsonSerializable(typeof(HistoryPart))]
-[JsonSerializable(typeof(HourIndex))]
-[JsonSerializable(typeof(HoursOfDay))]
-[JsonSerializable(typeof(string[]))]
-internal sealed partial class HistoryJson : JsonSerializerContext;

@@ -5,88 +5,112 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Chooses one window of each minute, each with the same chance.</summary>
+/// <summary>Makes one row of each minute: a window that is drawn with equal chances, and the spread of all its windows.</summary>
 /// <param name="device">Seeds the draw, so that two devices choose differently.</param>
 internal sealed class MinuteChoice(string device)
 {
+    // A backlog brings many minutes at once. Beyond this number they do not wait for more windows.
+    private const int MaxWaiting = 16;
+
     private readonly ulong _key = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(device));
-    private HistoryRow? _chosen;
-    private long _minute;
-    private ulong _count;
 
-    // The window of a minute that is over. The next window can arrive before the monitor's turn takes it.
-    private HistoryRow? _due;
+    // In the order in which they began. The history joins a late minute that is here twice.
+    private readonly List<Minute> _open = [];
 
-    // The windows of a backlog, one for each minute.
-    private Queue<HistoryRow>? _earlier;
+    /// <summary>The number of the minute that has this time, since 1970.</summary>
+    public static long MinuteOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / 60;
 
-    /// <summary>Takes a window into the draw.</summary>
-    public void Offer(HistoryRow row)
+    /// <summary>Takes a window into the minute of its time.</summary>
+    /// <param name="arrival">The present time.</param>
+    public void Offer(HistoryRow row, DateTimeOffset arrival)
     {
-        Close(row.Time);
-        if (_chosen is null)
+        var number = MinuteOf(row.Time);
+        for (var at = _open.Count - 1; at >= Math.Max(0, _open.Count - MaxWaiting); at--)
         {
-            _minute = MinuteOf(row.Time);
-            _count = 0;
+            if (_open[at].Number == number)
+            {
+                _open[at].Add(row, _key);
+                return;
+            }
         }
 
-        _count++;
-        if (new PortableRandom(_key, (ulong)_minute, _count).NextDouble() * _count < 1)
-        {
-            _chosen = row;
-        }
+        _open.Add(new(number, row, arrival));
     }
 
-    /// <summary>Takes a window of a backlog, which brings many minutes between two turns.</summary>
-    public void OfferEarlier(HistoryRow row)
+    /// <summary>Drops the minutes that are not stored yet, if the first of them began at this time. Returns false otherwise.</summary>
+    public bool TryDrop(DateTimeOffset arrival)
     {
-        if (MinuteOf(row.Time) < _minute || (MinuteOf(row.Time) == _minute && _chosen is null))
-        {
-            return;
-        }
-
-        if (_due is { } due)
-        {
-            (_earlier ??= []).Enqueue(due);
-            _due = null;
-        }
-
-        Offer(row);
+        var isFirst = _open is [var first, ..] && first.Arrival == arrival;
+        _open.RemoveRange(0, isFirst ? _open.Count : 0);
+        return isFirst;
     }
 
     /// <summary>Marks the windows that are not stored yet as unusual or usual, if they lie in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
-        _due = Marked(_due);
-        _chosen = Marked(_chosen);
-
-        HistoryRow? Marked(HistoryRow? waiting) =>
-            waiting is { } row && row.Time >= from && row.Time <= to ? row with { IsUnusual = isUnusual } : waiting;
-    }
-
-    /// <summary>The oldest window of a minute that is over; null if there is none.</summary>
-    public HistoryRow? TakeDue(DateTimeOffset now)
-    {
-        if (_earlier?.TryDequeue(out var earlier) == true)
+        foreach (var minute in _open.Where(minute => minute.Chosen.Time >= from && minute.Chosen.Time <= to))
         {
-            return earlier;
-        }
-
-        _earlier = null;
-        Close(now);
-        var row = _due;
-        _due = null;
-        return row;
-    }
-
-    private void Close(DateTimeOffset now)
-    {
-        if (_due is null && MinuteOf(now) != _minute)
-        {
-            _due = _chosen;
-            _chosen = null;
+            minute.Chosen = minute.Chosen with { IsUnusual = isUnusual };
         }
     }
 
-    private static long MinuteOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / 60;
+    /// <summary>Takes the rows that are due. A minute waits until the end of the minute in which its first window arrived.</summary>
+    public IReadOnlyList<HistoryRow> TakeDue(DateTimeOffset now)
+    {
+        var count = 0;
+        while (count < _open.Count && (MinuteOf(_open[count].Arrival) != MinuteOf(now) || _open.Count - count > MaxWaiting))
+        {
+            count++;
+        }
+
+        if (count == 0)
+        {
+            return [];
+        }
+
+        HistoryRow[] rows = [.. _open.Take(count).Select(static minute => minute.ToRow())];
+        _open.RemoveRange(0, count);
+        if (count > MaxWaiting)
+        {
+            _open.TrimExcess();
+        }
+
+        return rows;
+    }
+
+    private sealed class Minute(long number, HistoryRow first, DateTimeOffset arrival)
+    {
+        // Null while there is only one window.
+        private RowSum? _sum;
+        private ulong _count = 1;
+
+        public long Number => number;
+
+        public DateTimeOffset Arrival => arrival;
+
+        public HistoryRow Chosen { get; set; } = first;
+
+        public void Add(HistoryRow row, ulong key)
+        {
+            if (_sum is null)
+            {
+                _sum = new(Chosen.Values.Length);
+                _sum.Add(Chosen);
+            }
+
+            _sum.Add(row);
+            _count++;
+            if (new PortableRandom(key, (ulong)number, _count).NextDouble() * _count < 1)
+            {
+                Chosen = row;
+            }
+        }
+
+        public HistoryRow ToRow() =>
+            Chosen with
+            {
+                Spread = _sum?.ToSpread() ?? Chosen.Spread,
+                Arrival = MinuteOf(arrival) == number ? null : arrival,
+            };
+    }
 }

@@ -49,6 +49,14 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
     }
 
     /// <inheritdoc/>
+    public async Task<(IReadOnlyList<HistoryRow> Rows, IReadOnlyList<string> Others)> ReadWholeAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    ) => (await ReadAsync(level, from, to, cancellationToken), []);
+
+    /// <inheritdoc/>
     public Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken)
     {
         var rows = RowsOf(level);

@@ -12,12 +12,14 @@ namespace FlameEdge.Live.Running;
 /// <param name="history">The devices' stored windows.</param>
 /// <param name="hours">The devices' hourly figures.</param>
 /// <param name="shown">The devices' earlier states.</param>
+/// <param name="changes">The changes of the states that the devices send.</param>
 /// <param name="labelled">The rows that people have labelled.</param>
 internal sealed class HistoryReplies(
     DatasetMonitor monitor,
     IWindowHistory history,
     HourHistory hours,
     StateHistory shown,
+    ChangeHistory changes,
     AnswerRows labelled,
     MonitorHost host
 )
@@ -82,8 +84,8 @@ internal sealed class HistoryReplies(
         var usual = monitor.Overview.UsualOf(level);
         if (request.IsBrief)
         {
-            var few = await WindowsAsync(level, from, to, HistoryRequest.BriefRows, cancellationToken);
-            return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, few);
+            var few = HistoryColumns.Of(await RowsAsync(level, from, to, cancellationToken), HistoryRequest.BriefRows);
+            return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, few.ConvertAll(HistoryColumns.RowOf));
         }
 
         var modes = monitor.Overview.ModesOf(level);
@@ -93,34 +95,54 @@ internal sealed class HistoryReplies(
         if (request.IsHourly)
         {
             var figures = await hours.ReadAsync(level, from, to, now, modes, cancellationToken);
-            rows = [.. figures.Select(static one => new HistoryRow(HourFigures.StartOf(one.Hour), one.Means, IsUnusual: false))];
-            details = new(days, [.. figures.Select(static one => one.Usual)])
-            {
-                Hours = HourHistory.StepOf(request.Length),
-                Extremes = [.. figures.Select(static one => one.Extremes)],
-            };
+            rows = [.. figures.Select(static one => one.ToRow())];
+            details = new(days, [.. figures.Select(static one => one.Usual)]) { Hours = HourHistory.StepOf(request.Length) };
         }
         else
         {
-            rows = await WindowsAsync(level, from, to, HistoryParts.MaxRows, cancellationToken);
-            details = new(days, UsualBands.Of(modes, rows));
+            var columns = HistoryColumns.Of(await RowsAsync(level, from, to, cancellationToken), HistoryParts.MaxRows);
+            rows = columns.ConvertAll(HistoryColumns.RowOf);
+            details = new(days, HistoryColumns.UsualOf(columns, modes));
         }
 
+        var changed = await changes.ReadAsync(level, from, to, cancellationToken);
         details = details with
         {
             Shown = monitor.Overview.CaptionsOf(level, monitor.Terms),
             FalseAlarms = monitor.Overview.FalseAlarmsOf(level, now),
+            Changes = [.. changed.Where(change => monitor.Terms.States.Contains(change.State))],
         };
         var states = await shown.ReadAsync(level, from, to, cancellationToken);
         var labels = GivenLabels.Of(await labelled.OfDeviceAsync(level, cancellationToken), from, to);
         return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, rows, states, monitor.Requests.AnswerClasses, labels, details);
     }
 
-    private async Task<IReadOnlyList<HistoryRow>> WindowsAsync(
+    // A peak may lie anywhere in its minute, so a stored minute counts if any of it lies in the period.
+    private async Task<List<HistoryRow>> RowsAsync(
         string level,
         DateTimeOffset from,
         DateTimeOffset to,
-        int most,
         CancellationToken cancellationToken
-    ) => TimeSpread.Of(monitor.Recent.With(await history.ReadAsync(level, from, to, cancellationToken), level, from, to), most);
+    )
+    {
+        var step = history.Space.MinutesOfSpread(monitor.Count) * TimeSpan.TicksPerMinute;
+        var first = new DateTimeOffset(from.UtcTicks / step * step, TimeSpan.Zero);
+        var last = new DateTimeOffset((((to.UtcTicks - 1) / step) + 1) * step, TimeSpan.Zero).AddTicks(-1);
+        last = last < to ? to : last;
+        var values = monitor.Terms.Values;
+        var (stored, others) = await history.ReadWholeAsync(level, first, last, cancellationToken);
+        var present = ValuePlaces.Narrow([.. stored], ValuePlaces.Join(values, others), values);
+        return
+        [
+            .. from row in monitor.Recent.WithMinutes(present, level, first, last)
+            let time = Within(row.Time)
+            where time == row.Time || row.Spread?.Count > 1
+            select time == row.Time ? row : row with { Time = time },
+        ];
+
+        DateTimeOffset Within(DateTimeOffset time) =>
+            time < from ? from
+            : time > to ? to
+            : time;
+    }
 }

@@ -131,7 +131,13 @@ internal sealed class LiveMonitors : IAsyncDisposable
             var wholes = await _store.LoadDatasetsAsync(cancellationToken);
             var marks = await _store.LoadMarksAsync(cancellationToken);
             _discoveries = announced;
+            var former = _monitors;
             _monitors = [.. kept, .. added.Select(terms => Start(terms, known, wholes, marks))];
+            foreach (var ended in former.Except(kept))
+            {
+                Of(ended.Monitor.Terms.Dataset)?.Recent.Continue(ended.Monitor.Recent);
+            }
+
             LiveMetrics.Watch(_host.Agent.Value, () => Figures?.Devices);
             _isBegun = true;
 

@@ -29,6 +29,7 @@ internal sealed class MonitorRun
     private readonly IWindowHistory _history;
     private readonly HourHistory _hours;
     private readonly StateHistory _shown;
+    private readonly ChangeHistory _changes;
     private readonly MonitorModel _model;
     private readonly HistoryReplies _replies;
     private readonly AnswerKeeper _answers;
@@ -57,6 +58,7 @@ internal sealed class MonitorRun
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _hours = new(host.State, monitor.Terms.Dataset, monitor.Terms.Values, _history) { Report = host.Tell };
         _shown = new(host.State, monitor.Terms.Dataset);
+        _changes = new(host.State, monitor.Terms.Dataset);
         _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form)
         {
             Watched = monitor.Terms.Form,
@@ -64,7 +66,7 @@ internal sealed class MonitorRun
         };
         _samples = new(monitor, host);
         _model = new(monitor, _history, _labelled, host);
-        _replies = new(monitor, _history, _hours, _shown, _labelled, host);
+        _replies = new(monitor, _history, _hours, _shown, _changes, _labelled, host);
         _usual = new(monitor, _history, host);
         _answers = new(monitor, _history, _samples, _labelled, _usual, host);
         _empty = new(monitor, host.State);
@@ -103,9 +105,12 @@ internal sealed class MonitorRun
         await ReportingAsync(_hours.TurnAsync(_host.Time.GetUtcNow(), _monitor.Count, devices.Levels, devices.ModesOf, cancellationToken));
     }
 
-    /// <summary>Stores and publishes the results of the changed devices only.</summary>
-    public Task TurnFreshAsync(CancellationToken cancellationToken) =>
-        PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
+    /// <summary>Stores and publishes the results of the changed devices only, and goes on with replies.</summary>
+    public async Task TurnFreshAsync(CancellationToken cancellationToken)
+    {
+        await PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
+        await _replies.SendAsync(cancellationToken);
+    }
 
     /// <summary>Takes a turn of a replay. It makes the same decisions, but publishes nothing and stores only the history.</summary>
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
@@ -125,6 +130,7 @@ internal sealed class MonitorRun
         Record(output);
         _host.Notifier?.Take(output, _host.Agent.Value);
         await KeepAsync(output, cancellationToken);
+        await _changes.AddAsync([], DateTimeOffset.MaxValue, cancellationToken);
         await ReportingAsync(_store.CopyAsync(int.MaxValue, cancellationToken));
         await ReportingAsync(_samples.TurnAsync(isEnding: true, cancellationToken));
     }
@@ -184,6 +190,11 @@ internal sealed class MonitorRun
     private void Record(LiveOutput output)
     {
         Journal.Add(output.Journal);
+        foreach (var level in output.New)
+        {
+            _history.NoteNew(level);
+        }
+
         if (output.Dataset is { } memory)
         {
             _store.Add(_monitor.Terms.Dataset, memory);
@@ -283,6 +294,17 @@ internal sealed class MonitorRun
         await _store.SaveAsync(_monitor.Terms.Dataset, output.Memories, cancellationToken);
     }
 
+    private async Task AddToHistoryAsync(LiveOutput output, CancellationToken cancellationToken)
+    {
+        if (output.Rows.Min(static one => one.Row.Arrival is null ? (DateTimeOffset?)null : one.Row.Time) is { } late)
+        {
+            await _hours.ReopenAsync(late, cancellationToken);
+        }
+
+        await _history.AddAsync(output.Rows, cancellationToken);
+        await _changes.AddAsync(output.Changes, _host.Time.GetUtcNow(), cancellationToken);
+    }
+
     private async Task KeepAsync(LiveOutput output, CancellationToken cancellationToken)
     {
         var storing = StoreAsync(output, cancellationToken);
@@ -296,7 +318,7 @@ internal sealed class MonitorRun
 
         await storing;
         _known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
-        await _history.AddAsync(output.Rows, cancellationToken);
+        await AddToHistoryAsync(output, cancellationToken);
         foreach (var (level, from, to) in output.Causes)
         {
             await _history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
@@ -313,6 +335,7 @@ internal sealed class MonitorRun
             await _history.DropAsync(level, cancellationToken);
             await _hours.DropAsync(level, cancellationToken);
             await _shown.DropAsync(level, cancellationToken);
+            await _changes.DropAsync(level, cancellationToken);
             await _samples.DropAsync(level, cancellationToken);
             await new LastAnswers(_host.State, _monitor.Terms.Dataset).DropAsync(level, cancellationToken);
         }

@@ -204,12 +204,9 @@ internal sealed class DeviceReadings(
 
         foreach (var window in _complete)
         {
-            rows.Take(
-                device,
-                isBacklog ? window with { IsLate = true }
-                    : reading.IsBacklog ? window with { EarlierSeconds = reading.Samples.TimeSeconds }
-                    : window
-            );
+            var seconds = reading.Samples.TimeSeconds is null ? (double?)null : reading.Seconds;
+            var isPlain = seconds is null && !isBacklog;
+            rows.Take(device, isPlain ? window : window with { IsLate = isBacklog, IsBacklog = reading.IsBacklog, OwnSeconds = seconds });
         }
     }
 

@@ -13,6 +13,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     private readonly List<TelemetryRow> _rows = [];
     private readonly TelemetrySettings _watched = settings.Watched();
     private readonly int[] _point = [.. (settings.OperatingPoint ?? []).Select(name => fields.ToList().IndexOf(name))];
+    private readonly ReadingEnds _ends = new(settings.Watched());
     private bool _remembersLatest;
 
     /// <summary>The class that each device shows.</summary>
@@ -71,19 +72,20 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var isWatched = Observer is not null || Learner is not null || _remembersLatest;
         var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
 
-        // A monitor evaluates the current state, so it only stores the windows of a backlog, and does not receive late ones.
-        if (window.EarlierSeconds is { } seconds)
+        // A monitor evaluates the current state, so it only stores late windows and those of a backlog.
+        var origin = new WindowOrigin(window.OwnSeconds, Observer is null ? null : _ends.Of(window), window.IsLate);
+        if (window.IsLate || window.IsBacklog)
         {
-            Observer?.TakeEarlier(device.Name, watched, beside, seconds);
+            Observer?.TakeEarlier(device.Name, watched, beside, origin);
         }
-        else if (!window.IsLate)
+        else
         {
             Remember(watched);
 
             // The learner is first: the monitor asks it for the window's class.
             Learner?.See(level, watched);
             Observer?.NoteBurst(device.Name, window.Fields);
-            Observer?.Take(device.Name, watched, beside, settings.IsRaw ? features : []);
+            Observer?.Take(device.Name, watched, beside, settings.IsRaw ? features : [], origin);
         }
 
         if (label is { } known)

@@ -62,6 +62,7 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
     {
         var now = time.GetUtcNow();
         var reach = now - (until ?? now) + span;
+        LiveWindow? common = null;
         var windows = await ReadAsync(isHourly: reach > s_windows);
         if (reach > s_gap && reach <= s_windows && MayLack(windows, now - reach))
         {
@@ -71,10 +72,10 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
 
         var to = until ?? time.GetUtcNow();
         context.Response.StatusCode = StatusCodes.Status200OK;
-        var reply = HistoryReply.Of(windows, to - span, to);
+        var reply = HistoryReply.Of(windows, to - span, to, common);
         await context.Response.WriteAsJsonAsync(reply, DeviceJson.Default.HistoryReply, cancellationToken: token);
 
         ValueTask<List<LiveWindow>> ReadAsync(bool isHourly) =>
-            client.ReadHistoryAsync(device, span, until, isBrief: false, isHourly, token).ToListAsync(token);
+            client.ReadHistoryAsync(device, span, until, isBrief: false, isHourly, token, shared => common ??= shared).ToListAsync(token);
     }
 }

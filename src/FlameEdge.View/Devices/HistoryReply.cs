@@ -21,6 +21,9 @@ internal sealed record HistoryReply(
     IReadOnlyList<string> Classes
 )
 {
+    /// <summary>The changes of the states that the device sends, such as doors.</summary>
+    public IReadOnlyList<LiveStateChange> Changes { get; init; } = [];
+
     /// <summary>The periods that people have labelled.</summary>
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
 
@@ -40,9 +43,10 @@ internal sealed record HistoryReply(
     public IReadOnlyDictionary<string, LiveField>? Shown { get; init; }
 
     /// <summary>Combines the windows of an agent's response.</summary>
-    public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to)
+    /// <param name="common">What the windows would share. A device that sends only states has none.</param>
+    public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to, LiveWindow? common = null)
     {
-        if (windows is not [var first, ..])
+        if ((windows is [var oldest, ..] ? oldest : common) is not { } first)
         {
             return new(from, to, [], [], [], []);
         }
@@ -50,6 +54,7 @@ internal sealed record HistoryReply(
         HistorySignal[] signals = [.. first.Values.Keys.Select(name => HistorySignal.Of(name, windows))];
         return new(from, to, [.. windows.Select(static window => window.Time)], signals, first.States, first.Classes)
         {
+            Changes = first.Changes,
             Labels = first.Labels,
             FalseAlarms = first.FalseAlarms,
             Modes = windows.Any(static window => window.Mode is not null) ? [.. windows.Select(static window => window.Mode)] : [],

@@ -26,6 +26,9 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     /// <summary>True to get hourly figures.</summary>
     public bool IsHourly { get; init; }
 
+    /// <summary>Receives what all windows of the reply share, also if it has none; null for no receiver.</summary>
+    public Action<LiveWindow>? NoteCommon { get; init; }
+
     /// <summary>Streams the device's windows, oldest first.</summary>
     /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -38,28 +41,36 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         var extremes = ListOf(parts, "extremes", pairs => RangesOf(names, pairs));
         var periods = new Queue<Period>(ListOf(parts, "periods", PeriodOf));
         var shown = CaptionsOf(parts);
+        var changes = ListOf(parts, "changes", ChangeOf);
         Period? period = null;
         var states = ListOf(parts, "states", static state => state.Deserialize(LiveJson.Default.LiveEarlierState));
         var labels = ListOf(parts, "labels", static label => label.Deserialize(LiveJson.Default.LiveLabel));
         var falseAlarms = ListOf(parts, "falseAlarms", static one => one.Deserialize(LiveJson.Default.LiveFalseAlarm));
         var classes = ListOf(parts, "classes", static name => name.GetString());
+        var common = new LiveWindow(default, new Dictionary<string, double>(StringComparer.Ordinal), usual)
+        {
+            States = states,
+            Labels = labels,
+            FalseAlarms = falseAlarms,
+            Classes = classes,
+            Shown = shown,
+            Changes = changes,
+            Hours = WholeOf(parts[0], "hours"),
+            Days = WholeOf(parts[0], "days"),
+        };
+        NoteCommon?.Invoke(common);
         foreach (var (index, row) in parts.SelectMany(static part => part.GetProperty("rows").EnumerateArray()).Index())
         {
             period = periods.TryPeek(out var next) && next.Row <= index ? periods.Dequeue() : period;
             var values = names.Index().ToDictionary(static name => name.Item, name => Number(row[name.Index + 1]), StringComparer.Ordinal);
             var end = DateTimeOffset.Parse(row[0].GetString()!, CultureInfo.InvariantCulture); // A row begins with its time.
-            yield return new(end, values, usual)
+            yield return common with
             {
-                States = states,
-                Labels = labels,
-                FalseAlarms = falseAlarms,
-                Classes = classes,
+                Time = end,
+                Values = values,
                 UsualThen = period?.Range is { } range ? ranges.ElementAtOrDefault(range) : null,
-                Shown = shown,
                 Mode = period?.Mode,
                 Extremes = extremes.ElementAtOrDefault(index),
-                Hours = WholeOf(parts[0], "hours"),
-                Days = WholeOf(parts[0], "days"),
             };
         }
     }
@@ -94,6 +105,14 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static Period? PeriodOf(JsonElement period) =>
         period.ValueKind == JsonValueKind.Array && period.GetArrayLength() >= 3 && WholeOf(period[0]) is { } row
             ? new(row, WholeOf(period[1]), TextOf(period[2]))
+            : null;
+
+    private static LiveStateChange? ChangeOf(JsonElement change) =>
+        change.ValueKind == JsonValueKind.Array
+        && change.GetArrayLength() >= 3
+        && DateTimeOffset.TryParse(TextOf(change[0]), CultureInfo.InvariantCulture, out var time)
+        && TextOf(change[1]) is { } state
+            ? new(time, state, TextOf(change[2]))
             : null;
 
     private static Dictionary<string, LiveField> CaptionsOf(IReadOnlyList<JsonElement> parts)

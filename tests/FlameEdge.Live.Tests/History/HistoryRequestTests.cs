@@ -54,8 +54,10 @@ public sealed class HistoryRequestTests
 
         var parts = await AskAsync(played, "history 8h brief a1");
 
-        var values = ListOf(parts, "rows").ConvertAll(static row => (int)row[1]!);
-        Assert.Equal((60, 1, 180), (values.Count, values[0], values[^1]));
+        var values = ListOf(parts, "rows").ConvertAll(static row => (double)row[1]!);
+        Assert.Equal((60, 2.5, 180.0), (values.Count, values[0], values[^1]));
+        var extremes = ListOf(parts, "extremes").ConvertAll(static row => row[0]!.ToJsonString());
+        Assert.Equal(("[1,4]", "[180,180]"), (extremes[0], extremes[^1]));
         Assert.Empty(ListOf(parts, "states").Concat(ListOf(parts, "classes")));
     }
 
@@ -159,7 +161,7 @@ public sealed class HistoryRequestTests
             new('"', 36),
             [.. Enumerable.Range(0, 16).Select(static value => $"vibration.x {value}0-{value}9 Hz")],
             [],
-            rows
+            HistoryColumns.Of(rows, HistoryParts.MaxRows).ConvertAll(HistoryColumns.RowOf)
         );
 
         Assert.All(parts, static part => Assert.InRange(part.Length, 1, MostBytes));
@@ -167,8 +169,8 @@ public sealed class HistoryRequestTests
             .SelectMany(static part => JsonNode.Parse(part)!["rows"]!.AsArray())
             .Select(static row => (DateTimeOffset)row![0]!)
             .ToList();
-        Assert.Equal((500, start, rows[^1].Time), (times.Count, times[0], times[^1]));
-        Assert.All(times.Zip(times.Skip(1)), static pair => Assert.InRange((pair.Second - pair.First).TotalMinutes, 20, 21));
+        Assert.Equal((500, start.AddMinutes(20), rows[^1].Time), (times.Count, times[0], times[^1]));
+        Assert.All(times.Zip(times.Skip(1)).SkipLast(1), static pair => Assert.InRange((pair.Second - pair.First).TotalMinutes, 20, 21));
     }
 
     [Fact]

@@ -10,7 +10,7 @@ public sealed class RecentWindowsTests
     [Fact]
     public void Windows_stay_for_six_hours()
     {
-        var recent = new RecentWindows(1);
+        var recent = new RecentWindows(["x"]);
         for (var minute = 0; minute <= 600; minute++)
         {
             recent.Add("a", Row(minute * 60), TimeSpan.FromMinutes(minute));
@@ -23,7 +23,7 @@ public sealed class RecentWindowsTests
     public void The_oldest_go_where_8_MB_are_full()
     {
         const int Values = 1000;
-        var recent = new RecentWindows(Values);
+        var recent = new RecentWindows([.. Enumerable.Repeat("x", Values)]);
         for (var second = 0; second < 3000; second++)
         {
             recent.Add("a", Row(second), TimeSpan.FromSeconds(second));
@@ -35,9 +35,22 @@ public sealed class RecentWindowsTests
     }
 
     [Fact]
+    public void A_fast_device_displaces_no_slow_one()
+    {
+        var recent = new RecentWindows([.. Enumerable.Repeat("x", 1000)]);
+        for (var second = 0; second < 6000; second++)
+        {
+            recent.Add(second % 60 == 0 ? "slow" : "fast", Row(second), TimeSpan.FromSeconds(second));
+        }
+
+        Assert.Equal(100, All(recent, "slow").Count);
+        Assert.InRange(All(recent, "fast").Count, 1900, 2000);
+    }
+
+    [Fact]
     public void A_window_that_the_history_has_too_counts_once_and_other_devices_are_left_alone()
     {
-        var recent = new RecentWindows(1);
+        var recent = new RecentWindows(["x"]);
         recent.Add("a", Row(100), default);
         recent.Add("b", Row(101), default);
         recent.Mark("a", s_start, s_start.AddDays(1), isUnusual: true);

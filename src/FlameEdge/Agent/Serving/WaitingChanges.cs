@@ -23,7 +23,7 @@ internal sealed class WaitingChanges(long maxBytes)
 
     /// <summary>True for a change that no other document depends on.</summary>
     public static bool IsHistory(StateChange change) =>
-        change.Collection is LiveHistory.Collection or HourHistory.Collection or SampleStore.Collection;
+        change.Collection is LiveHistory.Collection or HourHistory.Collection or ChangeHistory.Collection or SampleStore.Collection;
 
     /// <summary>Keeps all changes. If they do not fit, it keeps none and returns false.</summary>
     public bool TryAdd(IReadOnlyList<StateChange> changes)

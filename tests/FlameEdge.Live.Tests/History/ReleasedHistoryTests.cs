@@ -1,0 +1,67 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.LiteDb;
+using FlameEdge.Live.History;
+using FlameEdge.Live.Running;
+using FlameEdge.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace FlameEdge.Tests.Live.History;
+
+/// <summary>The parts that each release has stored open with all their windows, also after they are written in today's form.</summary>
+[Trait("Category", "Golden")]
+public sealed class ReleasedHistoryTests
+{
+    [Theory]
+    [InlineData("7779a861")]
+    [InlineData("3d9c7400")]
+    [InlineData("47035ed8")]
+    [InlineData("3bb77835")]
+    [InlineData("f62a8d4f")]
+    [InlineData("b2d5782f")]
+    public async Task Each_window_of_a_gateway_is_there_bit_for_bit(string release)
+    {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
+        var token = TestContext.Current.CancellationToken;
+        using var folder = new TemporaryFolder();
+        await using (
+            var archive = new GZipStream(
+                File.OpenRead(SharedData.Path("release", release, "watch", "state.tar.gz")),
+                CompressionMode.Decompress
+            )
+        )
+        {
+            await TarFile.ExtractToDirectoryAsync(archive, folder.Path, overwriteFiles: false, token);
+        }
+
+        await using var state = LiteDbStateStore.Open(folder["gw-1/flame-edge/state/agent"], NullLogger.Instance);
+        var devices = await new MonitorStore(state).LoadAsync(token);
+        var parts = await state.ListAsync("live_history", token);
+        Assert.NotEmpty(parts);
+        foreach (var (key, json) in parts)
+        {
+            var part = JsonNode.Parse(json)!;
+            var device = devices.Single(one => key.StartsWith($"{one.Dataset}.{one.Level}.", StringComparison.Ordinal));
+            var form = await state.ReadAsync("live_forms", $"{device.Dataset}.{part["form"]}", token);
+            var values = form is null ? device.Usual!.Values! : JsonSerializer.Deserialize<string[]>(form)!;
+            var stored = Convert.FromBase64String((string)part["rows"]!).Chunk(5 + (4 * values.Length));
+            var expected = stored.Select(static row => Convert.ToHexString(row.AsSpan(5))).Order().ToList();
+            var from = DateTimeOffset.FromUnixTimeSeconds(600 * (long)part["number"]!);
+            var to = from.AddMinutes(10).AddTicks(-1);
+
+            Assert.Equal(expected, await ReadAsync());
+            await new LiveHistory(state, device.Dataset, values).MarkAsync(device.Level, from, to, isUnusual: true, token);
+            await new LiveHistory(state, device.Dataset, values).MarkAsync(device.Level, from, to, isUnusual: false, token);
+            Assert.NotEqual(json, await state.ReadAsync("live_history", key, token));
+            Assert.Equal(expected, await ReadAsync());
+
+            async Task<IEnumerable<string>> ReadAsync() =>
+                (await new LiveHistory(state, device.Dataset, values).ReadAsync(device.Level, from, to, token))
+                    .Select(static row => Convert.ToHexString(MemoryMarshal.AsBytes(row.Values.AsSpan())))
+                    .Order();
+        }
+    }
+}
