@@ -58,6 +58,9 @@ internal sealed record AnswerText
     {
         var from = TimeOf(From);
         var to = To is null ? now : TimeOf(To);
+
+        // Replies cut times to seconds, so an end without a fraction includes all of its second.
+        to = to < now && to.Value.Ticks % TimeSpan.TicksPerSecond == 0 ? to.Value.AddMilliseconds(999) : to;
         if (to > now)
         {
             to = now;

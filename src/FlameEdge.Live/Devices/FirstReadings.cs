@@ -16,11 +16,7 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
     public IReadOnlyDictionary<string, double> Shown =>
         _values
             .Take(ShownValues.MaxCount)
-            .ToDictionary(
-                one => fields[one.Key],
-                static one => NumberWords.Round(one.Value, ShownValues.Digits) ?? 0,
-                StringComparer.Ordinal
-            );
+            .ToDictionary(one => fields[one.Key], static one => ShownValues.Round(one.Value, width: 0), StringComparer.Ordinal);
 
     public void Take(int field, double value, TimeSpan now)
     {

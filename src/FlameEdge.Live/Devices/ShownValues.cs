@@ -6,7 +6,9 @@ namespace FlameEdge.Live.Devices;
 internal static class ShownValues
 {
     public const int MaxCount = 8;
-    public const int Digits = 4;
+    private const int Digits = 4;
+    private const int DigitsOfReading = 6;
+    private const int DigitsOfFloat = 7;
 
     /// <summary>Chooses a changed value first, then values outside their usual range, then the first feature of each field.</summary>
     /// <param name="terms">Names the values.</param>
@@ -16,6 +18,7 @@ internal static class ShownValues
     public static IReadOnlyDictionary<string, double> Of(MonitorRules terms, float[] window, IReadOnlyList<UsualRange> usual, int? changed)
     {
         var distances = usual.ToDictionary(static range => range.Value, AlarmReasons.DistanceOf);
+        var widths = usual.ToDictionary(static range => range.Value, static range => (double)(range.High - range.Low));
         return Enumerable
             .Range(0, Math.Min(window.Length, terms.Values.Count))
             .Where(value => float.IsFinite(window[value]))
@@ -24,6 +27,22 @@ internal static class ShownValues
             .ThenBy(value => value % Math.Max(1, terms.ValuesOfField))
             .DistinctBy(value => terms.Values[value], StringComparer.Ordinal)
             .Take(MaxCount)
-            .ToDictionary(value => terms.Values[value], value => NumberWords.Round(window[value], Digits) ?? 0, StringComparer.Ordinal);
+            .ToDictionary(
+                value => terms.Values[value],
+                value => Round(window[value], widths.GetValueOrDefault(value)),
+                StringComparer.Ordinal
+            );
+    }
+
+    /// <summary>Rounds a value so that it shows a hundredth of its usual range. Without a range, a short reading stays as it was sent.</summary>
+    /// <param name="width">The width of the usual range; 0 if it is not known.</param>
+    public static double Round(double value, double width)
+    {
+        var sent = NumberWords.Round(value, DigitsOfReading);
+        var needed =
+            width > 0 ? Math.Floor(Math.Log10(Math.Abs(value))) + 1 - Math.Floor(Math.Log10(width / 100))
+            : (float?)sent == (float)value ? DigitsOfReading
+            : Digits;
+        return NumberWords.Round(value, (int)Math.Clamp(needed, Digits, DigitsOfFloat)) ?? 0;
     }
 }

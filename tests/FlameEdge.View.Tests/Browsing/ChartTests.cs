@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using FlameEdge.Live;
 using PuppeteerSharp;
 using static FlameEdge.View.Tests.Browsing.WatchedFleet;
@@ -69,7 +70,93 @@ public sealed class ChartTests(Chromium chromium)
 
         await ZoomAsync(tab.Page, "button");
 
-        await tab.UntilAsync($"{Summary}.includes('heat is from 5 to 99')");
+        await tab.UntilAsync($"{Summary}.includes('at last 99')");
+        await tab.PressAsync("All");
+        await tab.UntilAsync($"{Summary}.includes('heat is from 5 to 5')");
+    }
+
+    [Fact]
+    public async Task The_address_of_a_zoomed_chart_shows_the_same_time_and_signals()
+    {
+        await using var fleet = await StartAsync();
+        await using var agent = await AgentAsync(fleet, _ => Rows(100, 1, 5));
+        await using var tab = await OpenAsync(fleet);
+        await ZoomAsync(tab.Page, "wheel");
+        await tab.UntilAsync("location.hash.includes('signals=heat&zoom=')");
+
+        await using var other = await chromium.OpenAsync(fleet.AddressOf((await tab.ReadAsync("location.hash"))[1..]));
+
+        await other.UntilAsync($"{Summary} === {JsonSerializer.Serialize(await tab.ReadAsync(Summary))}");
+    }
+
+    [Fact]
+    public async Task A_value_shows_the_digits_of_its_range_and_its_extremes()
+    {
+        await using var fleet = await StartAsync();
+        var rows = $"[\"{Ago(2)}\",1013.28],[\"{Ago(1)}\",1013.3456]";
+        await using var agent = await AgentAsync(fleet, _ =>
+            $"\"values\":[\"heat\"],\"usual\":[],\"rows\":[{rows}],\"extremes\":[[[1013.25,1013.75]],[null]]"
+        );
+        await using var tab = await OpenAsync(fleet);
+
+        Assert.Contains("heat is from 1,013.25 to 1,013.75, at last 1,013.346", await tab.ReadAsync(Summary), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_device_that_sends_only_states_has_a_strip_of_their_changes()
+    {
+        await using var fleet = await StartAsync();
+        var changes = $"[\"{Ago(400)}\",\"door\",\"closed\"],[\"{Ago(200)}\",\"door\",\"open\"],[\"{Ago(100)}\",\"door\",null]";
+        await using var agent = await AgentAsync(fleet, _ => $"\"values\":[],\"usual\":[],\"rows\":[],\"changes\":[{changes}]");
+
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("device=line-1/presses/press-1"));
+
+        await tab.UntilAsync($"{Plot}?.textContent.startsWith('doorclosedopenNo values') === true");
+    }
+
+    [Fact]
+    public async Task Dates_that_end_in_the_future_follow_new_windows()
+    {
+        await using var fleet = await StartAsync();
+        var replies = 0;
+        await using var agent = await AgentAsync(fleet, words =>
+            words.Contains(" until ", StringComparison.Ordinal) || ++replies < 2 ? Rows(10, 1, 5) : Rows(0, 0, 77)
+        );
+        await using var tab = await OpenAsync(fleet, $"&begin={Ago(60)}&end={Ago(-60)}");
+
+        await tab.UntilAsync($"{Summary}.includes('at last 77')");
+    }
+
+    [Fact]
+    public async Task The_note_on_hourly_means_goes_when_a_zoom_has_read_windows()
+    {
+        await using var fleet = await StartAsync();
+        await using var agent = await AgentAsync(fleet, words =>
+            words.Contains("hourly", StringComparison.Ordinal) ? $"{Rows(600, 590, 5)},\"days\":400,\"hours\":2" : Rows(100, 1, 7)
+        );
+        await using var tab = await OpenAsync(fleet, "&hours=720");
+        const string HasNote = "document.querySelector('.reading').textContent.includes('mean of 2 h')";
+        await tab.UntilAsync(HasNote);
+
+        await ZoomAsync(tab.Page, "button");
+
+        await tab.UntilAsync($"{Summary}.includes('at last 7') && !{HasNote}");
+    }
+
+    [Fact]
+    public async Task A_typed_beginning_after_the_end_labels_nothing()
+    {
+        await using var fleet = await StartAsync();
+        await using var agent = await AgentAsync(fleet, _ => Rows(100, 1, 5));
+        await using var tab = await OpenAsync(fleet, $"&from={Ago(60)}&to={Ago(40)}");
+        await tab.Page.EvaluateExpressionAsync(
+            "{ const from = document.querySelector('.period input'); from.value = '2999-01-01T00:00'; from.dispatchEvent(new Event('change')); }"
+        );
+        await tab.Page.EvaluateExpressionAsync("document.querySelector('.period .report').textContent = ''");
+
+        await tab.PressAsync("worn");
+
+        await tab.UntilTextAsync(".period .report", "The end must be after the beginning.");
     }
 
     [Fact]

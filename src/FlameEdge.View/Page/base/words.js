@@ -2,6 +2,7 @@
 
 const whole = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const fine = new Intl.NumberFormat("en", { maximumSignificantDigits: 4 });
+const finer = [5, 6, 7, 8, 9].map(count => new Intl.NumberFormat("en", { maximumSignificantDigits: count }));
 const minutes = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit" });
 const shortDays = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
 const days = new Intl.DateTimeFormat("sv-SE", { year: "numeric", month: "2-digit", day: "2-digit" });
@@ -11,6 +12,18 @@ export const count = value => whole.format(value);
 
 /** Four significant digits, but large values keep all whole digits, as a meter reading needs. */
 export const digits = value => (Math.abs(value) < 1000 ? fine : whole).format(value);
+
+/** A measured number with enough digits to show a difference of `step`. Without a step it has all that a float can have. */
+export function exact(value, step = 0) {
+  const count = Math.floor(Math.log10(Math.abs(value))) + 1 - Math.floor(Math.log10(step));
+  return count > 4 && step < 1 ? finer[Math.min(finer.length - 1, count - 5)].format(value) : digits(value);
+}
+
+/** The step that shows a hundredth of the narrowest of these ranges `[low, high]`; 0 if none has a width. */
+export function stepOf(...ranges) {
+  const widths = ranges.map(range => range?.[1] - range?.[0]).filter(width => width > 0);
+  return widths.length === 0 ? 0 : Math.min(...widths) / 100;
+}
 
 /** A share from 0 to 1. */
 export const percent = value => `${Math.round(value * 100)} %`;
@@ -24,8 +37,8 @@ export const shortClock = text => timeOf(text, time => shortDays.format(time));
 /** A class with the model's confidence; empty if there is no class. */
 export const classOf = row => row.class === null || row.class === undefined ? "" : `${row.class}${typeof row.confidence === "number" ? ` ${percent(row.confidence)}` : ""}`;
 
-/** A measured value with its unit. */
-export const measured = (value, unit) => typeof value === "number" ? `${digits(value)}${unit ? ` ${unit}` : ""}` : "–";
+/** A measured value with its unit. An agent has rounded what it shows, so only a value of the history needs a `step`. */
+export const measured = (value, unit, step = 0) => typeof value === "number" ? `${exact(value, step)}${unit ? ` ${unit}` : ""}` : "–";
 
 /** A device's states in the form of its values. They have a text in place of a number. */
 export const statesOf = row => Object.entries(row.states ?? {}).map(([name, text]) => ({ name, text }));
@@ -46,7 +59,7 @@ export function captioned(row, value) {
 
 /** All measured values in one line. */
 export const numbers = row => Object.entries(row.numbers ?? {})
-  .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${digits(number.expected)}` : ""}`)
+  .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${exact(number.expected)}` : ""}`)
   .join("; ");
 
 /** A device's name. The only device of a dataset may have none, and then has the dataset's. */

@@ -2,7 +2,7 @@ import { drawing, element, write } from "../base/dom.js";
 import { colours, lineColour } from "./colours.js";
 import { modelOf } from "./model.js";
 import { pictureOf } from "./picture.js";
-import { plot } from "./plot.js";
+import { markOf, plot } from "./plot.js";
 import { follow } from "./pointer.js";
 import { Readout, sentenceAt, summaryOf } from "./reading.js";
 import { saveAs } from "./saving.js";
@@ -50,8 +50,8 @@ export class Chart {
     });
     this.element = element("figure", { class: "chart" },
       element("figcaption", {}, element("h3", {}, title), this.zoom?.element ?? null, element("div", { class: "files" },
-        this.#button("Picture", "Saves the chart as a picture (PNG)", async () => saveAs(this.name, "png", await pictureOf(this.#model, this.title))),
-        this.#button("Table", "Saves the shown values as a table (CSV)", async () => saveAs(this.name, "csv", tableFile(this.#model))))),
+        this.#button("Picture", "Saves the chart as a picture (PNG)", async () => saveAs(this.name, "png", await pictureOf(this.#seen, this.title))),
+        this.#button("Table", "Saves the shown values as a table (CSV)", async () => saveAs(this.name, "csv", tableFile(this.#seen))))),
       this.#summary, element("div", { class: "frame" }, this.#ground, this.#readout.element), this.#report);
     follow(this.#ground, this);
     this.element.addEventListener("recolour", () => this.#draw());
@@ -60,6 +60,9 @@ export class Chart {
 
   get canMark() { return this.selected !== null; }
   get stops() { return this.#model.stops; }
+
+  // The screen, the picture and the table are all made of this.
+  get #seen() { return { ...this.#model, marked: this.marked }; }
 
   /**
    * Shows `{ x: "time" | "number", xName, lines: [{ name, unit, points: [[x, y or null, details], …], limits, colour, panel }],
@@ -70,10 +73,11 @@ export class Chart {
    * States are those of devices/states.js.
    * A band's `caption` names its row, and `short` replaces its text inside the band. With `isTintOnly` it only shades the lines.
    * `from` and `to` are the axis's ends, else those of the values; `nothing` is shown where there is no line.
+   * `view` is the part of the axis that a chart with zoom shows; null for all of it.
    */
   show(content) {
     this.#content = content;
-    this.zoom?.limit(content.from, content.to);
+    this.zoom?.limit(content.from, content.to, content.view ?? null);
     this.#renew();
   }
 
@@ -146,12 +150,7 @@ export class Chart {
 
     const { xOf, start, end, panels } = this.#plot;
     const theme = colours();
-    const marks = [];
-    if (this.marked !== null && !this.#model.isEmpty && this.marked[1] >= this.#model.from && this.marked[0] <= this.#model.to) {
-      const [from, to] = this.marked.map(at => xOf(Math.min(this.#model.to, Math.max(this.#model.from, at))));
-      marks.push(drawing("rect", { x: from, y: start, width: Math.max(2, to - from), height: end - start, fill: theme.accent, "fill-opacity": 0.16, stroke: theme.accent, "stroke-width": 1.5 }));
-    }
-
+    const marks = [markOf(this.#seen, this.#plot, theme) ?? ""];
     if (this.position !== null) {
       const x = xOf(this.position);
       marks.push(drawing("line", { x1: x, x2: x, y1: start, y2: end, stroke: theme.text, "stroke-width": 1 }));

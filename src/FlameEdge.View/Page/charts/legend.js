@@ -16,9 +16,9 @@ export const strokeOf = (line, panel, theme) => ({
 /** How a limit is drawn. */
 export const limitStroke = theme => ({ stroke: theme.limit, "stroke-width": 1.5, "stroke-dasharray": "6 3" });
 
-/** How a line's area of the kind `usual` or `extremes` is drawn. */
-export const fillOf = (kind, line, theme) =>
-  kind === "usual" ? { fill: theme.usual, "fill-opacity": 0.22 } : { fill: lineColour(line, theme), "fill-opacity": 0.22 };
+/** How a line's area of the kind `usual` or `extremes` is drawn. An outline keeps a peak visible that is narrower than a pixel. */
+export const fillOf = (kind, line, theme) => kind === "usual" ? { fill: theme.usual, "fill-opacity": 0.22 }
+  : { fill: lineColour(line, theme), "fill-opacity": 0.22, stroke: lineColour(line, theme), "stroke-opacity": 0.6, "stroke-linejoin": "round" };
 
 /** A line's name with its unit. */
 export const titleOf = line => line.unit ? `${line.name}, ${line.unit}` : line.name;

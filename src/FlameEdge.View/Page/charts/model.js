@@ -1,5 +1,7 @@
 // The data of a chart, in the form that is drawn, read out and saved.
 
+import { stepOf } from "../base/words.js";
+
 const stretches = 400;
 
 // A pause is a gap if it is this many times longer than the pauses around it.
@@ -26,6 +28,7 @@ export function modelOf({ x, xName = "", lines = [], bands = [], pins = [], from
     panel: line.panel ?? line.unit ?? "",
     colour: line.colour ?? index,
     points: sorted[index],
+    ends: endsOf(sorted[index]),
     values: line.isBeside ? nearValues(sorted[index], stops) : new Map(sorted[index]),
     details: new Map(sorted[index].map(([at, , more]) => [at, more])),
     areas: { usual: areasOf(sorted[index], "usual"), extremes: areasOf(sorted[index], "extremes") },
@@ -53,6 +56,12 @@ export const positionsOf = lists => [...new Set(lists.flatMap(points => points.m
 /** A line's range of the kind `usual` or `extremes` at a position; null if it has none there. */
 export const rangeAt = (line, kind, at) => rangeOf(line.details.get(at)?.[kind]);
 
+/** The difference that a line's numbers show at a position: a hundredth of its drawn or usual range, and less near a limit. */
+export function stepAt(line, at) {
+  const gaps = line.limits.map(({ value }) => Math.abs(line.values.get(at) - value)).filter(gap => gap > 0);
+  return Math.min(stepOf(line.ends, rangeAt(line, "usual", at)), ...gaps);
+}
+
 /** For each sorted time, whether a gap precedes it. Old windows are further apart than new ones, so only neighbours count. */
 export function gapsOf(times) {
   const steps = times.slice(1).map((at, index) => at - times[index]);
@@ -73,6 +82,12 @@ export const textsAt = (model, at) => [...bandsAt(model, at), ...model.pins.filt
 const nearest = (stops, at) => stops.reduce((best, stop) => Math.abs(stop - at) < Math.abs(best - at) ? stop : best, Infinity);
 
 const rangeOf = usual => Array.isArray(usual) && usual.length === 2 && usual.every(Number.isFinite) ? usual : null;
+
+// The least and the greatest that a line shows, with its extremes; null without values.
+function endsOf(points) {
+  const all = points.flatMap(([, y, more]) => y === null ? [] : rangeOf(more?.extremes) ?? [y]);
+  return all.length === 0 ? null : [Math.min, Math.max].map(pick => all.reduce((one, other) => pick(one, other)));
+}
 
 // The stretch that each point stands for reaches halfway to its neighbours, but not into a gap.
 function stretchesOf(points) {

@@ -1,5 +1,5 @@
 import { colours } from "./colours.js";
-import { plot } from "./plot.js";
+import { markOf, plot } from "./plot.js";
 
 // The size is the same on every screen, so that a picture from a phone is readable in a report.
 const width = 1_200;
@@ -10,9 +10,11 @@ const sharpness = 2;
 // eslint-disable-next-line no-control-regex
 const unknownToXml = /[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g;
 
-/** The chart as a PNG file with its title. */
+/** The chart as a PNG file with its title and its mark. */
 export async function pictureOf(model, title) {
-  const { element } = plot(model, { width, size, theme: colours(), title });
+  const drawn = plot(model, { width, size, theme: colours(), title });
+  const { element } = drawn;
+  element.append(markOf(model, drawn, colours()) ?? "");
   const text = new XMLSerializer().serializeToString(element).replace(unknownToXml, "").toWellFormed();
   const address = URL.createObjectURL(new Blob([text], { type: "image/svg+xml" }));
   try {

@@ -63,6 +63,17 @@ export function plot(model, { width, size, theme, title = "", isSmall = false })
   };
 }
 
+/** The drawing of a model's marked stretch on its plot; null if none is in view. */
+export function markOf({ marked, isEmpty, from, to }, { xOf, start, end }, theme) {
+  if (!marked || isEmpty || marked[1] < from || marked[0] > to) {
+    return null;
+  }
+
+  const [left, right] = marked.map(at => xOf(Math.min(to, Math.max(from, at))));
+  const look = { fill: theme.accent, "fill-opacity": 0.16, stroke: theme.accent, "stroke-width": 1.5 };
+  return drawing("rect", { x: left, y: start, width: Math.max(2, right - left), height: end - start, ...look });
+}
+
 const tints = (model, top, height, xOf, theme) => model.bands.filter(band => isTinted(band.state)).map(band =>
   drawing("rect", { x: xOf(band.from), y: top, width: Math.max(1, xOf(band.to) - xOf(band.from)), height, fill: colourOf(band.state, theme)[0], "fill-opacity": 0.12 }));
 

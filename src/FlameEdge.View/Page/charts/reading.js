@@ -1,8 +1,8 @@
 import { element } from "../base/dom.js";
-import { digits, measured } from "../base/words.js";
+import { digits, exact, measured } from "../base/words.js";
 import { lineColour } from "./colours.js";
 import { limitText } from "./legend.js";
-import { rangeAt, textsAt } from "./model.js";
+import { rangeAt, stepAt, textsAt } from "./model.js";
 
 const mostTexts = 8;
 const times = new Intl.DateTimeFormat("en-GB", { weekday: "short", day: "numeric", month: "short", hour: "2-digit", minute: "2-digit", second: "2-digit" });
@@ -13,13 +13,19 @@ export const positionOf = (model, at) => model.isTime ? times.format(at) : `${mo
 /** The names and values of all lines at a position, followed by the states there. */
 export function readingsAt(model, at) {
   const states = textsAt(model, at).slice(0, mostTexts).map(text => ["", text]);
-  return [...model.lines.map(line => [line.name, measured(line.values.get(at), line.unit), line, rangesAt(line, at)]), ...states];
+  return [...model.lines.map(line => [line.name, valueAt(model, line, at), line, rangesAt(line, at)]), ...states];
 }
+
+// Only measured values need more than four digits. They are drawn over time.
+const stepIn = (model, line, at) => model.isTime ? stepAt(line, at) : Infinity;
+const valueAt = (model, line, at) => measured(line.values.get(at), line.unit, stepIn(model, line, at));
+const rangeText = (range, step) => range.map(end => exact(end, step)).join(" to ");
 
 // The ranges of a line at a position in words, each after a comma.
 function rangesAt(line, at) {
-  const text = (kind, words) => rangeAt(line, kind, at) ? `, ${words} ${rangeAt(line, kind, at).map(digits).join(" to ")}` : "";
-  return text("extremes", `mean of ${line.details.get(at)?.hours} h from`) + text("usual", "usually");
+  const text = (kind, words) => rangeAt(line, kind, at) ? `, ${words} ${rangeText(rangeAt(line, kind, at), stepAt(line, at))}` : "";
+  const hours = line.details.get(at)?.hours;
+  return text("extremes", hours ? `mean of ${hours} h from` : "from") + text("usual", "usually");
 }
 
 /** The readings at a position as one text. */
@@ -34,13 +40,16 @@ export function summaryOf(model) {
   }
 
   const lines = model.lines.map(line => {
-    const values = line.points.map(([, y]) => y).filter(y => y !== null);
-    const usual = rangeAt(line, "usual", line.points.findLast(([, y]) => y !== null)?.[0]);
-    const then = usual ? `, usually ${usual.map(digits).join(" to ")} at that time` : "";
+    const last = line.points.findLast(([, y]) => y !== null)?.[0];
+    if (last === undefined) {
+      return `${line.name} has no values`;
+    }
+
+    const step = stepIn(model, line, last);
+    const usual = rangeAt(line, "usual", last);
+    const then = usual ? `, usually ${rangeText(usual, step)} at that time` : "";
     const more = then + line.limits.map(limit => `, ${limitText(limit, line.unit)}`).join("");
-    const ends = [Math.min, Math.max].map(pick => digits(values.reduce((one, other) => pick(one, other), values[0])));
-    return values.length === 0 ? `${line.name} has no values`
-      : `${line.name} is from ${ends.join(" to ")}, at last ${measured(values.at(-1), line.unit)}${more}`;
+    return `${line.name} is from ${rangeText(line.ends, step)}, at last ${measured(new Map(line.points).get(last), line.unit, step)}${more}`;
   });
   const bands = model.bands.slice(0, 20).map(band => `${band.text} from ${positionOf(model, band.from)} to ${positionOf(model, band.to)}`);
   return `From ${positionOf(model, model.from)} to ${positionOf(model, model.to)}: ${[...lines, ...bands].join(". ")}.`;

@@ -8,13 +8,14 @@ const rangeNames = { extremes: ["lowest", "highest"], usual: ["usual from", "usu
 
 /** The values as CSV (RFC 4180), with all digits and times in UTC. */
 export function tableOf(model) {
-  const hasStates = model.bands.length + model.pins.length > 0;
+  const hasStates = model.bands.length + model.pins.length > 0 || Boolean(model.marked);
+  const markAt = at => at >= model.marked?.[0] && at <= model.marked?.[1] ? ["marked"] : [];
   const columns = model.lines.flatMap(columnsOf);
   const heads = [model.isTime ? "time" : model.xName || "x", ...columns.map(({ head }) => head), ...hasStates ? ["state"] : []];
   const rows = positionsOf(model.lines.map(line => line.points)).map(at => [
     model.isTime ? new Date(at).toISOString() : String(at),
     ...columns.map(({ read }) => String(read(at) ?? "")),
-    ...hasStates ? [cell(textsAt(model, at).join("; "))] : []]);
+    ...hasStates ? [cell([...textsAt(model, at), ...markAt(at)].join("; "))] : []]);
   return [heads.map(cell), ...rows].map(row => `${row.join(",")}\r\n`).join("");
 }
 

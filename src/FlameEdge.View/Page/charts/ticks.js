@@ -41,7 +41,8 @@ export function timeTicks(from, to, most) {
 
 function numberText(value, step) {
   const decimals = Math.max(0, -Math.floor(Math.log10(step) + 1e-9));
-  return decimals > 5 || Math.abs(value) >= 1e7
+  const count = Math.floor(Math.log10(Math.abs(value) || step)) + 1 - Math.floor(Math.log10(step) + 1e-9);
+  return (decimals > 5 || Math.abs(value) >= 1e7) && count <= 4
     ? Number(value.toPrecision(4)).toExponential()
     : (Object.is(Math.round(value / step), -0) || Math.round(value / step) === 0 ? 0 : value).toFixed(decimals);
 }

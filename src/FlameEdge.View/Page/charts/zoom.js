@@ -45,11 +45,11 @@ export class Zoom {
     return this.#fingers.size > 1;
   }
 
-  /** Sets the whole period. A view that touches the end moves with the end. */
-  limit(from, to) {
-    const shift = this.view !== null && this.view[1] >= this.#whole[1] ? to - this.#whole[1] : 0;
+  /** Sets the whole period and the view. If that is the present view and touches the end, it moves with the end. */
+  limit(from, to, view) {
+    const shift = view !== null && view === this.view && view[1] >= this.#whole[1] ? to - this.#whole[1] : 0;
     this.#whole = [from, to];
-    this.#fit(this.view?.map(at => at + shift) ?? null);
+    this.#fit(view?.map(at => at + shift) ?? null);
   }
 
   /** Shows `[from, to]`, or the whole time for null. */

@@ -1,13 +1,17 @@
-// Builds the chart's bands: the classes that the model predicted, the states that needed attention, people's labels, and the modes.
+// Builds the chart's bands: the model's classes, the times that needed attention, people's labels, the modes, and the device's own states.
 
-import { units } from "../base/words.js";
+import { captioned, units } from "../base/words.js";
 import { gapsOf } from "../charts/model.js";
 
 const colours = { class: "alarm", silent: "alarm", unusual: "warning", test: "test" };
 const modeColours = 3;
 
-/** @param answer What `History` has read. @param times The times of its windows, in order. */
-export function bandsOf({ states, labels, classes, to, windows }, times) {
+// A device with more states than this gets strips only for those that have changed.
+const fewStates = 3;
+const longestCaption = 10;
+
+/** @param answer What `History` has read. @param times The times of its windows, in order. @param row The device. */
+export function bandsOf({ states, changes, shown, labels, classes, to, windows }, times, row) {
   const periods = states.map((state, index) => ({
     state,
     time: { from: Date.parse(state.time), to: index + 1 < states.length ? Date.parse(states[index + 1].time) : to },
@@ -22,6 +26,7 @@ export function bandsOf({ states, labels, classes, to, windows }, times) {
     ...needs,
     ...labels.map(label => labelBand(label, classes[0])),
     ...modes.flatMap(band => within(band, sending)),
+    ...stateBands(changes, new Set(modes.map(band => band.short)), { shown: { ...shown, ...row?.shown } }, to),
   ];
 }
 
@@ -33,7 +38,7 @@ const rowOf = name => ({ row: name, caption: name });
 // A mode's colour follows from its name, unless another mode of the chart has that colour. A machine that stands still is grey.
 function coloursOf(modes) {
   const numbers = new Map();
-  const working = [...new Set(modes)].filter(mode => mode && !/idle|stop|standby|off|false/i.test(mode));
+  const working = [...new Set(modes)].filter(mode => mode && !/idle|stop|standby|off|false|closed/i.test(mode));
   for (const mode of working.sort()) {
     const sum = [...mode].reduce((total, letter) => total + letter.codePointAt(0), 0);
     const choices = Array.from({ length: modeColours }, (_, step) => (sum + step) % modeColours);
@@ -48,8 +53,29 @@ function modeBand(mode, shades, from, to) {
   return { from, to, ...rowOf("mode"), state, text: mode ? `mode ${mode}` : "", short: mode };
 }
 
+// A state whose values are all modes has its strip already.
+function stateBands(changes, modes, captions, end) {
+  const all = [...Map.groupBy(changes, change => change.state)].filter(([, own]) => own.some(({ text }) => text && !modes.has(text)));
+  return all.filter(([, own]) => all.length <= fewStates || own.length > 1).flatMap(([name, own]) => {
+    const { label } = captioned(captions, { name });
+    const caption = label.length > longestCaption ? `${label.slice(0, longestCaption - 1)}…` : label;
+    const shades = coloursOf(own.map(({ text }) => text));
+
+    // Changes within one second keep their order, so that a pulse is drawn.
+    const starts = own.map(({ time }, index) => Date.parse(time) + index - own.findIndex(other => other.time === time));
+    return joined(own.map(({ text }, index) => ({
+      ...modeBand(text, shades, starts[index], starts[index + 1] ?? Math.max(end, starts[index] + 1)),
+      row: `state ${name}`,
+      caption,
+      text: text ? `${label} ${text}` : "",
+    })));
+  });
+}
+
+// Times are whole seconds, and a label includes all of its last one.
 function labelBand(label, healthy) {
-  const [from, to] = periodOf(label);
+  const from = Date.parse(label.from);
+  const to = Date.parse(label.to) + units.s;
   const state = label.class === healthy ? "ok" : "question";
   return { from, to, ...rowOf("label"), state, text: `label ${label.class}`, short: label.class };
 }

@@ -55,7 +55,7 @@ export class Beside {
 
   /** Its line of a signal, in a list that may be empty. */
   linesOf(name) {
-    return linesBeside(this.#row, this.#history?.answer, name);
+    return linesBeside(this.#row, this.#history?.seen, name);
   }
 
   close() {

@@ -19,7 +19,7 @@ export const problemOfDates = ([begin, end]) =>
   : end - begin > longestHours * hour ? "A chart shows at most 400 days. Choose a shorter time."
   : null;
 
-/** The settings of a device's chart. They are stored in the URL, so that a shared link shows the same chart. */
+/** Describes all that a device's chart shows. It is stored in the URL, so that a shared link shows the same chart. */
 export class Choice {
   device = "";
   hours = usualHours;
@@ -39,6 +39,9 @@ export class Choice {
   /** The marked time in milliseconds; null without one. */
   period = null;
 
+  /** The part of the time that is shown, in milliseconds; null for all of it. */
+  zoom = null;
+
   /** Reads the settings from the URL. */
   read(parts) {
     const [from, to, ...dates] = ["from", "to", "begin", "end"].map(name => Date.parse(parts.get(name) ?? ""));
@@ -46,13 +49,16 @@ export class Choice {
     this.device = parts.get("device") ?? "";
     this.signals = parts.has("signals") ? parts.get("signals").split(",").map(decoded).filter(Boolean) : null;
     this.period = from < to ? [from, to] : null;
+    const zoom = (parts.get("zoom") ?? "").split("/").map(Date.parse);
+    this.zoom = zoom.length === 2 && zoom[0] < zoom[1] ? zoom : null;
     this.dates = problemOfDates(dates) === null ? dates : null;
     this.beside = parts.get("beside") ?? "";
     this.isChosen = Object.hasOwn(spans, hours);
     this.hours = this.isChosen ? hours : usualHours;
 
-    // A link may be opened hours later, and the marked period must still be visible.
-    this.hours = Math.max(this.hours, this.period === null || this.dates !== null ? 0 : spanBackTo(from));
+    // A link may be opened hours later, and the marked and the zoomed time must still be visible.
+    const fixed = this.dates === null ? [this.period, this.zoom].filter(Boolean) : [];
+    this.hours = Math.max(this.hours, ...fixed.map(([start]) => spanBackTo(start)));
   }
 
   /** Writes the settings to the URL. */
@@ -60,7 +66,8 @@ export class Choice {
     const [from, to] = (this.period ?? []).map(textOf);
     const [begin, end] = (this.dates ?? []).map(textOf);
     const signals = this.signals?.map(name => name.replace(/[%,]/g, encodeURIComponent)).join(",");
-    save({ device: this.device, hours: this.dates === null ? this.hours : null, begin, end, signals, beside: this.beside, from, to });
+    const hours = this.dates === null ? this.hours : null;
+    save({ device: this.device, hours, begin, end, signals, beside: this.beside, zoom: this.zoom?.map(textOf).join("/"), from, to });
   }
 }
 

@@ -9,7 +9,7 @@ const hourlyPause = 10 * units.min;
 // Windows reach the agent's history a little late.
 const overlapSeconds = 10;
 
-// An agent sends at most this many windows. A response of this size is thinned out.
+// An agent sends at most this many windows. Beyond that, it sends means with their extremes.
 const mostOfAnswer = 500;
 const mostKept = 4_000;
 
@@ -23,8 +23,29 @@ const namesOf = ({ signals }) => signals.map(({ name }) => name).join();
 
 // An agent moves a period that ends in the future back, so the end is at most now.
 function timeOf([from, to]) {
-  const until = Math.ceil(Math.min(to, Date.now()) / units.s);
+  const until = Math.floor(Math.min(to, Date.now()) / units.s);
   return { seconds: Math.max(1, until - Math.ceil(from / units.s)), until };
+}
+
+// Times are whole seconds, so windows can share one. The newest then stands for all, with their extremes.
+function merge(windows, { times, signals, modes, hours }, earliest = -Infinity) {
+  times.forEach((time, index) => {
+    const at = Math.max(earliest, Date.parse(time));
+    const known = windows.get(at);
+    const extremes = signals.map((signal, place) => {
+      const ends = [signal.values[index], known?.values[place], ...signal.extremes?.[index] ?? [], ...known?.extremes[place] ?? []]
+        .filter(Number.isFinite);
+      return Math.min(...ends) < Math.max(...ends) ? [Math.min(...ends), Math.max(...ends)] : undefined;
+    });
+    windows.set(at, {
+      values: signals.map(({ values }, place) => values[index] ?? known?.values[place] ?? null),
+      bands: signals.map(({ bands }) => bands?.[index]),
+      extremes,
+      mode: modes?.[index],
+      hours,
+    });
+  });
+  return windows;
 }
 
 /** Reads a device's last hours or an earlier time, then its new windows, and more windows of a time that people look at closely. */
@@ -37,8 +58,11 @@ export class History {
   #view = null;
   #isThinned = false;
 
+  // The finer windows of the view, as `{ from, to, hours, names, windows }`; null without them.
+  #close = null;
+
   /**
-   * `{ from, to, signals, windows, states, labels, classes, shown, hours, days }`; null before the first answer.
+   * `{ from, to, signals, windows, states, changes, labels, classes, shown, hours, days }`; null before the first answer.
    * `windows` has `{ values, bands, extremes, mode, hours }` by time. The lists have one entry for each signal.
    */
   answer = null;
@@ -53,6 +77,17 @@ export class History {
     document.addEventListener("visibilitychange", () => this.#wait(), { signal: this.#closed.signal });
   }
 
+  /** The answer, with the finer windows of the time that people look at in place of its own. */
+  get seen() {
+    const { answer } = this;
+    if (answer === null || this.#close?.names !== namesOf(answer)) {
+      return answer;
+    }
+
+    const { from, to, hours, windows } = this.#close;
+    return { ...answer, hours, windows: new Map([...[...answer.windows].filter(([at]) => at < from || at > to), ...windows]) };
+  }
+
   /** True if this is the time that was last asked for. */
   isOf(hours, until = null) {
     return hours === this.hours && until === this.until;
@@ -61,27 +96,31 @@ export class History {
   /** Reads the whole time: the hours before `until`, which is in milliseconds, or null for now. */
   async read(hours, until = null) {
     this.#end();
-    this.#view = this.isOf(hours, until) ? this.#view : null;
+    this.#close = this.isOf(hours, until) ? this.#close : null;
     Object.assign(this, { hours, until, isReading: true, answer: this.isOf(hours, until) ? this.answer : null, problem: null });
     this.#ended = new AbortController();
     const time = until === null ? { seconds: Math.round(hours * units.h / units.s) } : timeOf([until - hours * units.h, until]);
     const asking = this.#ask(time, answer => {
-      this.#isThinned = answer.times.length >= mostOfAnswer || Boolean(answer.hours);
+      this.#isThinned = answer.times.length >= mostOfAnswer || Boolean(answer.hours) || answer.signals.some(({ extremes }) => extremes);
       this.#pause = this.shortestPause;
-      this.answer = { ...answer, from: Date.parse(answer.from), to: Date.parse(answer.to), windows: new Map(), readAt: Date.now() };
-      this.#merge(answer);
-      this.lookAt(this.#view);
+      const [from, to] = [answer.from, answer.to].map(Date.parse);
+      this.answer = { ...answer, from, to, windows: merge(new Map(), answer), readAt: Date.now() };
+      this.#view = null;
     });
     this.changed();
     await asking;
   }
 
-  /** Reads more windows of `[from, to]`. */
+  /** Reads finer windows of `[from, to]`, or drops them for null. A view that only follows the newest windows needs no more. */
   lookAt(view) {
+    const isSame = view?.[0] === this.#view?.[0] && view?.[1] === this.#view?.[1];
+    const isFollowing = view !== null && this.#view !== null && view[1] >= this.answer?.to && view[0] > this.#view[0]
+      && Math.abs(view[1] - view[0] - (this.#view[1] - this.#view[0])) < 1 && this.#close?.to >= this.answer.readAt - units.min;
     this.#view = view;
-    clearTimeout(this.#closeTimer);
-    if (view !== null && this.#isThinned) {
-      this.#closeTimer = setTimeout(() => this.#readClosely(view), settleTime);
+    this.#close = view === null ? null : this.#close;
+    if (!isSame && !isFollowing) {
+      clearTimeout(this.#closeTimer);
+      this.#closeTimer = view !== null && this.#isThinned ? setTimeout(() => this.#readClosely(view), settleTime) : 0;
     }
   }
 
@@ -93,17 +132,17 @@ export class History {
 
   async #readClosely([from, to]) {
     const { signal } = this.#ended;
-    const { answer, problem } = await ask(this.#pathOf(timeOf([from, to])), signal);
-    if (!signal.aborted && this.answer !== null) {
+    const time = timeOf([from, to]);
+    const timer = this.#closeTimer;
+    const { answer, problem } = await ask(this.#pathOf(time), signal);
+    if (!signal.aborted && this.answer !== null && timer === this.#closeTimer) {
       this.problem = problem;
 
       // The start of a week is older than seven days by now, but means must not replace its windows.
       if (answer !== null && (this.answer.hours || !answer.hours) && namesOf(answer) === namesOf(this.answer)) {
-        // Means of another length would cover the same time twice.
-        const { windows } = this.answer;
-        const start = Date.parse(answer.times[0]);
-        windows.forEach((window, at) => at >= start && at <= to && window.hours !== answer.hours && windows.delete(at));
-        this.#merge(answer);
+        // An hourly figure stands at the start of its hour, which can lie before the view.
+        const windows = merge(new Map(), answer, Math.ceil(from));
+        this.#close = { from, to: time.until * units.s, hours: answer.hours, names: namesOf(answer), windows };
       }
 
       this.changed();
@@ -116,7 +155,10 @@ export class History {
       this.read(hours, this.until);
     } else {
       this.isReading = true;
-      this.#ask({ seconds: Math.ceil((Date.now() - this.readAt) / units.s) + overlapSeconds }, newest => this.#append(newest));
+
+      // A backlog fills the time since the last window.
+      const since = Math.min(this.readAt, answer.windows.size === 0 ? Infinity : Math.max(...answer.windows.keys()));
+      this.#ask({ seconds: Math.ceil((Date.now() - since) / units.s) + overlapSeconds }, newest => this.#append(newest));
     }
   }
 
@@ -133,20 +175,11 @@ export class History {
       Object.assign(answer, { signals, classes, shown, days, states: [...answer.states.filter(isEarlier), ...newest.states] });
     }
 
+    const isRenewed = old => newest.changes.some(({ state, time }) => state === old.state && Date.parse(time) <= Date.parse(old.time));
+    answer.changes = [...answer.changes.filter(old => !isRenewed(old)), ...newest.changes];
     answer.to = Date.parse(newest.to);
-    this.#merge(newest);
+    merge(answer.windows, newest);
     this.#pause = answer.windows.size > known ? this.shortestPause : Math.min(longestPause, 2 * this.#pause);
-  }
-
-  #merge(answer) {
-    const { times, signals, modes, hours } = answer;
-    times.forEach((time, index) => this.answer.windows.set(Date.parse(time), {
-      values: signals.map(({ values }) => values[index]),
-      bands: signals.map(({ bands }) => bands?.[index]),
-      extremes: signals.map(({ extremes }) => extremes?.[index]),
-      mode: modes?.[index],
-      hours,
-    }));
   }
 
   async #ask(time, take) {
@@ -178,7 +211,7 @@ export class History {
   // A hidden page asks for nothing. A state without values may come over a metered line.
   #wait() {
     clearTimeout(this.#timer);
-    const isOver = this.until !== null && this.problem === null;
+    const isOver = this.until !== null && this.until + overlapSeconds * units.s < this.readAt && this.problem === null;
     if (!document.hidden && !this.isReading && !this.#ended.signal.aborted && this.hours && !isOver) {
       const pause = this.problem !== null ? longestPause
         : this.answer?.hours ? hourlyPause

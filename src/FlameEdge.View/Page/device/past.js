@@ -19,6 +19,12 @@ const week = 168;
 
 // The axis is at least this long, also for a device's first window.
 const shortestTime = units.min;
+
+// An agent stores one row of each minute, so a chart of a shorter label shows this much around it.
+const aroundMinute = 1.5 * units.min;
+
+// Browsers limit how often a page may change its address.
+const savePause = 300;
 const hint = "Draw to mark a time. Zoom with Ctrl and the wheel, or two fingers.";
 
 // Changes that reload the chart at once: an alarm, a question, a label, and an agent that is lost or back.
@@ -34,7 +40,7 @@ export class Past {
   #labels = new Labels(period => this.#visit(period));
   #remembered = new Remembered(() => this.row);
   #marks = new Marks(() => this.#draw());
-  #time = new TimeChoice(change => this.#choose(change));
+  #time = new TimeChoice(change => this.#choose({ ...change, zoom: null }));
   #beside = new Beside(() => this.#draw());
   #besideChoice = new BesideChoice(beside => this.#choose({ beside }));
   #readAt = element("span");
@@ -42,6 +48,7 @@ export class Past {
   #again = element("button", { type: "button" }, "Read again");
   #urgent = { key: null, names: [] };
   #marked;
+  #saving = 0;
 
   element = element("div", { class: "past" });
 
@@ -54,7 +61,7 @@ export class Past {
       title: `Signals of ${nameOf(row)}`,
       name: `${nameOf(row)} signals`,
       selected: (from, to) => this.#choose({ period: from === null ? null : [from, to] }),
-      zoomed: view => [this.#history, this.#beside].forEach(reader => reader.lookAt(view)),
+      zoomed: zoom => this.#choose({ zoom }, savePause),
     });
     this.#again.addEventListener("click", () => this.#read());
     this.element.append(
@@ -87,16 +94,16 @@ export class Past {
   follow() {
     this.#followOthers();
     this.#time.show(this.choice);
-    if (!this.#history.isOf(...this.#asked())) {
-      this.chart.zoom.show(null);
-      this.#read();
-    } else {
+    if (this.#history.isOf(...this.#asked())) {
       this.#draw();
+    } else {
+      this.#read();
     }
   }
 
   /** Called when the chart is closed. */
   end() {
+    clearTimeout(this.#saving);
     this.#history.close();
     this.#beside.close();
     this.#marks.close();
@@ -119,29 +126,42 @@ export class Past {
   async #read() {
     const { choice } = this;
     await this.#history.read(...this.#asked());
+    const { answer } = this.#history;
     const isFree = !choice.isChosen && choice.dates === null && choice.hours < week;
-    if (this.element.isConnected && isFree && this.#history.answer?.windows.size === 0) {
+    if (this.element.isConnected && isFree && answer?.windows.size === 0 && answer.changes.length === 0) {
       this.#choose({ hours: week });
     }
   }
 
-  #choose(change) {
+  #choose(change, pause = 0) {
     Object.assign(this.choice, change);
-    this.choice.save();
     this.follow();
+    this.#save(pause);
+  }
+
+  #save(pause) {
+    clearTimeout(this.#saving);
+    if (pause === 0) {
+      this.choice.save();
+    } else {
+      this.#saving = setTimeout(() => this.choice.save(), pause);
+    }
   }
 
   #visit(period) {
+    const [from, to] = period;
+    const isFine = timesOf(this.#history.answer).filter(at => at >= from && at <= to).length > 1;
     this.#choose({ period });
-    this.chart.zoom.showAround(period);
+    this.chart.zoom.showAround(isFine ? period : [from - aroundMinute, to + aroundMinute]);
     this.chart.element.scrollIntoView({ block: "nearest" });
   }
 
   #draw() {
-    const { answer, isReading } = this.#history;
+    [this.#history, this.#beside].forEach(reader => reader.lookAt(this.choice.zoom));
+    const { seen: answer, isReading } = this.#history;
     const signals = answer?.signals ?? [];
     const names = signals.map(signal => signal.name);
-    const times = timesOf(answer);
+    const times = timesOf(this.#history.answer);
     const shown = (this.choice.signals ?? this.#urgentSignals(answer)).filter(name => names.includes(name));
     const pins = this.#marks.all;
     const { dates } = this.choice;
@@ -156,15 +176,28 @@ export class Past {
       x: "time",
       from: begin ?? Math.min(to - shortestTime, Math.max(asked, Math.min(times[0] ?? asked, pins[0]?.at ?? to))),
       to,
+      view: this.choice.zoom,
       lines: shown.flatMap(name => [lineOf(this.row, answer, name), ...this.#beside.linesOf(name)]),
-      bands: answer === null ? [] : bandsOf({ ...answer, to: Math.min(to, Math.max(answer.to, Date.now())) }, times),
+      bands: answer === null ? [] : bandsOf({ ...answer, to: Math.min(to, Math.max(answer.to, Date.now())) }, timesOf(answer), this.row),
       pins,
       nothing: answer === null && isReading ? "Asking the agent…" : "No values",
     });
+    this.#keepView(shown);
     this.#labels.show(answer?.labels ?? []);
     this.#remembered.show(answer?.falseAlarms ?? []);
     this.#showPeriod();
     this.#tell(times);
+  }
+
+  // The chart may have moved the zoom. A zoom or a mark fixes the signals, because the address must show the same ones later.
+  #keepView(shown) {
+    const { choice, chart: { zoom } } = this;
+    const before = JSON.stringify(choice);
+    choice.zoom = zoom.view;
+    choice.signals ??= (choice.zoom ?? choice.period) !== null && shown.length > 0 ? shown : null;
+    if (JSON.stringify(choice) !== before) {
+      this.#save(savePause);
+    }
   }
 
   // New windows must not change which signals people look at.
@@ -190,13 +223,14 @@ export class Past {
   }
 
   #tell(times) {
-    const { answer, problem } = this.#history;
+    const { seen: answer, problem } = this.#history;
     const hasWindows = problem === null && times.length > 0;
-    const last = hasWindows && !answer.hours ? `Last window at ${clock(new Date(times.at(-1)).toISOString())}.` : "";
+    const last = hasWindows && !this.#history.answer.hours ? `Last window at ${clock(new Date(times.at(-1)).toISOString())}.` : "";
     this.#note.classList.toggle("problem", problem !== null || this.#beside.problem !== "");
     this.#again.hidden = problem === null;
     write(this.#readAt, hasWindows ? [last, ...remarksOn(answer), hint].filter(Boolean).join(" ") : "");
-    const lack = answer === null ? "Asking the agent…" : hasWindows ? this.#beside.problem : "The agent has no window of this time.";
+    const lack = answer === null ? "Asking the agent…" : hasWindows ? this.#beside.problem
+      : answer.changes.length > 0 ? "" : "The agent has no window of this time.";
     write(this.#note, problem ?? lack);
   }
 }

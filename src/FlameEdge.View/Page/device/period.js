@@ -18,6 +18,9 @@ export class Period {
   #answers = new Answers(this.#actions, (text, more) => this.#send(text, more), text => `Sent: ${text}, from ${this.#time()}.`, "period");
   #marked = null;
 
+  // Why the typed times cannot be labelled; null if they can.
+  #problem = null;
+
   element = element("section", { class: "period" }, this.#title,
     element("div", { class: "times" }, element("label", {}, "From ", this.#from), element("label", {}, "to ", this.#to)),
     this.#answers.element, this.#actions.report);
@@ -27,7 +30,9 @@ export class Period {
     for (const input of [this.#from, this.#to]) {
       input.addEventListener("change", () => {
         const [from, to] = [this.#from, this.#to].map(other => new Date(other.value).getTime());
-        if (from < to) {
+        this.#problem = from < to ? null : from >= to ? "The end must be after the beginning." : "Type both dates with their times.";
+        this.#actions.tell(from >= to ? this.#problem : "", from >= to);
+        if (this.#problem === null) {
           marked(from, to);
         }
       });
@@ -45,6 +50,7 @@ export class Period {
       : `What did ${name} show from ${this.#time()}?`);
     if (isOther) {
       [this.#from.value, this.#to.value] = period === null ? ["", ""] : period.map(typed);
+      this.#problem = null;
       this.#actions.tell("", false);
     }
 
@@ -57,6 +63,10 @@ export class Period {
   }
 
   async #send(text, more) {
+    if (this.#problem !== null) {
+      return this.#problem;
+    }
+
     if (this.#marked === null) {
       return "Mark a time first: draw over the chart, or type when it began and ended.";
     }

@@ -23,9 +23,10 @@ function brokenSignals(answer, row, names) {
 }
 
 // The largest distance of a value from the middle of its usual range. The edge of the range is 1.
-const shareOf = ({ signals, windows }, index) => [...windows.values()].reduce((far, { values, bands }) => {
+const shareOf = ({ signals, windows }, index) => [...windows.values()].reduce((far, { values, bands, extremes }) => {
   const [low, high] = bands[index] ?? signals[index].usual ?? [0, 0];
-  return high > low && values[index] !== null ? Math.max(far, Math.abs(2 * values[index] - low - high) / (high - low)) : far;
+  const shares = (extremes[index] ?? [values[index]]).map(value => Math.abs(2 * value - low - high) / (high - low));
+  return high > low && values[index] !== null ? Math.max(far, ...shares) : far;
 }, 0);
 
 /** Lets people choose the signals of the chart. */

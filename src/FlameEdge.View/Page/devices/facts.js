@@ -3,7 +3,7 @@
 import { linkTo } from "../base/address.js";
 import { element } from "../base/dom.js";
 import { facts, table } from "../base/table.js";
-import { clock, digits, measured, percent } from "../base/words.js";
+import { clock, exact, measured, percent } from "../base/words.js";
 import { range } from "./range.js";
 
 /** The values that led to an alarm or a question; empty without any. */
@@ -13,7 +13,7 @@ export function reasonTable(given) {
   return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", ...hasLimits ? ["Alarm"] : []], reasons.map(reason => [
     element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
     measured(reason.is, reason.factor ?? reason.unit),
-    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${measured(reason.usual[1], reason.factor)}` : "–",
+    reason.usual?.length === 2 ? `${exact(reason.usual[0])} to ${measured(reason.usual[1], reason.factor)}` : "–",
     ...hasLimits ? [limitsOf(reason) || "–"] : [],
   ]));
 }

@@ -1,5 +1,5 @@
 import { drawing, element, write } from "../base/dom.js";
-import { captioned, measured, statesOf, valueName } from "../base/words.js";
+import { captioned, measured, statesOf, stepOf, valueName } from "../base/words.js";
 
 const width = 104;
 const height = 28;
@@ -24,7 +24,8 @@ export class ValueCell {
     const found = row.condition === "lost" ? undefined : row.values[0] ?? predictedOf(row) ?? statesOf(row)[0];
     const first = found && captioned(row, found);
     const signal = curve?.answer?.signals.find(({ name }) => name === first?.name);
-    const points = (signal?.values ?? []).map((y, index) => [Date.parse(curve.answer.times[index]), y]).filter(([, y]) => y !== null);
+    const points = (signal?.values ?? []).flatMap((y, index) =>
+      y === null ? [] : [...swingOf(y, signal.extremes?.[index]), y].map(end => [Date.parse(curve.answer.times[index]), end]));
 
     // A state arrives once a minute, so it may be newer or older than the curve.
     const heard = Date.parse(row.heard);
@@ -32,8 +33,10 @@ export class ValueCell {
       points.push([heard, first.value]);
     }
 
+    const last = points.at(-1)?.[1] ?? first?.value;
+    const step = last === first?.value ? 0 : stepOf(signal.usual) || stepOf(endsOf(points.map(([, y]) => y)));
     write(this.#name, first ? valueName(first.label) : "");
-    write(this.#number, first ? first.text ?? measured(points.at(-1)?.[1] ?? first.value, first.unit) : "");
+    write(this.#number, first ? first.text ?? measured(last, first.unit, step) : "");
     this.element.title = curve?.problem ? `The curve cannot be read. ${curve.problem}` : first?.name ?? "";
     this.#draw(placesOf(points, signal?.usual ?? []));
   }
@@ -48,9 +51,13 @@ export class ValueCell {
 
 const predictedOf = row => Object.entries(row.numbers ?? {}).map(([name, number]) => ({ ...number, name }))[0];
 
+const endsOf = values => [Math.min(...values), Math.max(...values)];
+
+// The line goes from a mean to both its extremes, so that it shows a peak.
+const swingOf = (mean, extremes) => extremes?.[0] < extremes?.[1] ? [mean, ...extremes] : [];
+
 function placesOf(points, usual) {
-  const values = [...points.map(([, y]) => y), ...usual];
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const [low, high] = endsOf([...points.map(([, y]) => y), ...usual]);
   const middle = (low + high) / 2;
   const span = Math.max(high - low, Math.abs(middle) * leastShare) || 1;
   const length = points.at(-1)?.[0] - points[0]?.[0];

@@ -1,6 +1,6 @@
 // What a card says about an incident.
 
-import { clock, digits, duration, measured, units, valueName } from "../base/words.js";
+import { clock, exact, duration, measured, units, valueName } from "../base/words.js";
 import { causeOf, lenderOf, noteOf, pendingOf, remarkOf } from "../devices/reasons.js";
 
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
@@ -74,6 +74,6 @@ function firstOf(row, cause) {
 }
 
 function reasonOf({ text, value, is, usual, unit }) {
-  const range = usual?.length === 2 ? `, usually ${digits(usual[0])} to ${measured(usual[1], unit)}` : "";
+  const range = usual?.length === 2 ? `, usually ${exact(usual[0])} to ${measured(usual[1], unit)}` : "";
   return text ?? `${valueName(value)} is ${measured(is, unit)}${range}`;
 }
