@@ -97,7 +97,7 @@ public sealed class LearningStateTests
 
         var values = Assert.Single(Turn(monitor)).Values!;
         Assert.Equal(["f mean", "c std", "a mean", "c mean", "d mean", "e mean", "a std", "d std"], values.Keys);
-        Assert.Equal(123_457, values["f mean"]);
+        Assert.Equal(123_456.7, values["f mean"]);
     }
 
     [Fact]
