@@ -30,11 +30,15 @@ internal sealed class JudgedValues
         Names = Some ?? all;
         _all = all.Count;
         _places = Some is null ? [] : Array.ConvertAll(Some, all.ToList().IndexOf);
-        _ignored = [.. Names.Index().Where(one => IsOfPoint(one.Item, terms) || IsTilt(one.Item, terms)).Select(static one => one.Index)];
+        HasSpectrum = !terms.IsMedia && Names.Any(BandWords.IsBand);
+        _ignored = [.. Names.Index().Where(one => IsOfPoint(one.Item, terms) || IsTilt(one.Item)).Select(static one => one.Index)];
     }
 
     /// <summary>The names of the judged values.</summary>
     public IReadOnlyList<string> Names { get; }
+
+    /// <summary>True if they are of a signal, and have bands.</summary>
+    public bool HasSpectrum { get; }
 
     /// <summary>The same names; null if all values are judged.</summary>
     public string[]? Some { get; }
@@ -78,7 +82,11 @@ internal sealed class JudgedValues
         // A window from before the operating point was set lacks only that.
         float[] judged =
             Some is null || window.Length < _all ? [.. window] : [.. NamedValues.Pick(window, _places, samples: 0), .. window.AsSpan(_all)];
-        Array.ForEach(_ignored, place => judged[place] = float.NaN);
+        foreach (var place in _ignored)
+        {
+            judged[place] = float.NaN;
+        }
+
         return judged;
     }
 
@@ -109,9 +117,9 @@ internal sealed class JudgedValues
     private static bool IsOfPoint(string value, MonitorRules terms) => terms.OperatingPoint.Contains(WindowNames.Split(value)?.Field);
 
     // Beside the deviation, the RMS tells only the mean.
-    private static bool IsTilt(string value, MonitorRules terms) =>
-        terms.HasSpectrum
+    private bool IsTilt(string value) =>
+        HasSpectrum
         && WindowNames.Split(value) is var (field, feature, _)
-        && (feature == "mean" || (feature == "rms" && terms.Values.Contains($"{field} std")))
+        && (feature == "mean" || (feature == "rms" && Names.Contains($"{field} std")))
         && SignalNames.IsVibration(field);
 }

@@ -112,6 +112,14 @@ internal sealed class JudgedWindows
         _at = PointOf(window);
     }
 
-    private float[] PointOf(float[] window) =>
-        _pointPlaces.Length == 0 ? [] : [.. _pointPlaces.Select(place => place < window.Length ? window[place] : float.NaN)];
+    private float[] PointOf(float[] window)
+    {
+        var at = _pointPlaces.Length == 0 ? [] : new float[_pointPlaces.Length];
+        for (var field = 0; field < at.Length; field++)
+        {
+            at[field] = _pointPlaces[field] < window.Length ? window[_pointPlaces[field]] : float.NaN;
+        }
+
+        return at;
+    }
 }

@@ -40,9 +40,6 @@ internal sealed record MonitorRules
     /// <summary>The number of a window's values per field. The values of one field are adjacent.</summary>
     public int ValuesOfField => (Values.Count - Beside.Count) / Math.Max(1, Fields.Count);
 
-    /// <summary>True if the windows are of a signal, and have bands.</summary>
-    public bool HasSpectrum { get; init; }
-
     /// <summary>True if each message is a picture or a clip, which stands for one part or event.</summary>
     public bool IsMedia { get; init; }
 
@@ -166,7 +163,6 @@ internal sealed record MonitorRules
         {
             Dataset = settings.Dataset,
             IsMedia = dataset.IsMedia,
-            HasSpectrum = !dataset.IsMedia && form.Values.Any(BandWords.IsBand),
             WatchesUsual = watchesUsual,
             Form = form with { Values = [.. form.Values, .. beside.Select(static one => one.Item)] },
             Beside = [.. beside.Select(static one => one.Index)],

@@ -51,7 +51,7 @@ internal sealed class UsualWatch
         var learned = memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds));
         _usual = new(_settings, Names.Length, learned);
         var homes = (learned?.Homes ?? HomeRanges.None).With(Names.Length, Names.Length);
-        _hold = new(_settings, _usual, homes, learned?.Hold, now) { Kinds = terms.HasSpectrum ? ValueKind.Of(_judged.Names) : [] };
+        _hold = new(_settings, _usual, homes, learned?.Hold, now) { Kinds = _judged.HasSpectrum ? ValueKind.Of(_judged.Names) : [] };
         if (learned?.Homes is null)
         {
             FollowHomes([]);
@@ -86,7 +86,7 @@ internal sealed class UsualWatch
 
     /// <summary>True if the checks have found something else since the hold began.</summary>
     /// <remarks>One fault shows in many bands of a signal, so there a further band is no further fault.</remarks>
-    public bool IsBesideHold => !_terms.HasSpectrum && _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
+    public bool IsBesideHold => !_judged.HasSpectrum && _hold.IsHiding && _alarms.Since > _hold.Alarm.Since;
 
     /// <summary>True if a value is held, also while it is not gross.</summary>
     public bool HasHeldValue => _hold.Held.Any();
@@ -207,7 +207,7 @@ internal sealed class UsualWatch
     {
         var hasAlarm = (facts & (WindowFacts.Alarm | WindowFacts.KnownFault | WindowFacts.Resting)) != WindowFacts.None;
         features = _windows.Take(features, _pace.Step, age, _usual, hasAlarm);
-        var isKnock = _terms.HasSpectrum && _detector.Rule.IsSlow && _knocks.Hides(_usual.OfLimit(features), hasAlarm);
+        var isKnock = _judged.HasSpectrum && _detector.Rule.IsSlow && _knocks.Hides(_usual.OfLimit(features), hasAlarm);
         _window = isKnock ? Row.Unknown<float>(features.Length) : features;
         WindowTime = utc;
         Version++;

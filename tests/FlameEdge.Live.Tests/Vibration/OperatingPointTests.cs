@@ -83,6 +83,19 @@ public sealed class OperatingPointTests
         Assert.All(alarms, static alarm => Assert.Equal("rise", alarm.Alarm.Because[0].Check));
     }
 
+    [Theory]
+    [InlineData(1, 100)]
+    [InlineData(10, 0)]
+    public async Task A_knock_or_a_dead_sensor_on_the_first_day_hides_no_later_fault(int hours, double factor)
+    {
+        var pump = new PlayedBursts(4).Run(8, _ => 1500).Run(hours, _ => 1500, change: Times(factor)).Run(Week, _ => 1500);
+        var onset = pump.Days;
+
+        var alarms = await pump.Run(6, _ => 1200, Damage.OuterRace).PlayAsync();
+
+        Assert.Contains(alarms, alarm => alarm.Began() >= onset);
+    }
+
     [Fact]
     public async Task A_tilted_sensor_raises_no_alarm() =>
         Assert.Empty(

@@ -10,6 +10,9 @@ namespace FlameEdge.Live.Detecting.Points;
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class OperatingPoints
 {
+    /// <summary>A level is usual within this many deviations.</summary>
+    public const double Deviations = 4;
+
     // Windows belong to a point within this part of its speed. A load changes vibration less, so its steps are wider.
     private const double Tolerance = 0.04;
     private const double LoadWeight = 0.4;
@@ -28,6 +31,12 @@ internal sealed class OperatingPoints
 
     // An answer about this many new points is about the machine, and not about one of its speeds.
     private const int PointsOfMachine = 3;
+
+    // Vibration may grow with this power of the speed.
+    private const double Growth = 3;
+
+    // A value is not learned below this part of its amplitude.
+    private const double Dead = 0.1;
     private const double LeastScale = 1e-3;
 
     private readonly string[] _fields;
@@ -141,9 +150,12 @@ internal sealed class OperatingPoints
     public double Pace(OperatingPoint point, float[] at) =>
         Array.IndexOf(_isSpeed, true) is >= 0 and var field && Ratio(field, at[field], point.At[field]) is > 0 and var ratio ? ratio : 1;
 
-    /// <summary>The product of the factors by which speed and load are higher than at a point.</summary>
-    public double Excess(OperatingPoint point, float[] at) =>
-        at.Index().Aggregate(1.0, (all, one) => all * double.MaxNumber(1, Ratio(one.Index, one.Item, point.At[one.Index])));
+    /// <summary>By what factor a higher speed and load than a point's may raise the amplitudes.</summary>
+    public double Allowance(OperatingPoint point, float[] at) =>
+        Math.Pow(
+            at.Index().Aggregate(1.0, (all, one) => all * double.MaxNumber(1, Ratio(one.Index, one.Item, point.At[one.Index]))),
+            Growth
+        );
 
     /// <summary>Learns a usual window.</summary>
     /// <param name="hours">The time that it covers.</param>
@@ -154,19 +166,13 @@ internal sealed class OperatingPoints
             return;
         }
 
-        var point = Find(at) ?? Add(at);
         var levels = LevelsOf(window);
-        if (point.IsSettled)
+        if (Nearest(at) is { } near)
         {
-            Follow(point, levels, OperatingPoint.WeightOf(hours));
-            return;
+            Tame(levels, near, at);
         }
 
-        point.Learn(levels, hours);
-        if (_home is null && _points.Sum(static one => one.IsKnown ? one.Windows : 0) >= KnownPart * Windows)
-        {
-            _home = Commonest;
-        }
+        Learn(levels, at, hours);
     }
 
     /// <summary>Takes windows that a person has called usual as the machine's present levels.</summary>
@@ -189,7 +195,7 @@ internal sealed class OperatingPoints
         _points.RemoveAll(point => !point.IsKnown && (met.Count >= PointsOfMachine || seen.Contains(point)));
         foreach (var (window, at) in running[false])
         {
-            Learn(window, at, hours);
+            Learn(LevelsOf(window), at, hours);
         }
     }
 
@@ -226,6 +232,38 @@ internal sealed class OperatingPoints
     // Without the shift, a point that is learned in summer would not fit a home that was learned in winter.
     private double[] LevelsOf(float[] window) =>
         [.. Kinds.Select((kind, value) => value < window.Length ? kind.LevelOf(window[value]) - _shift[value] : double.NaN)];
+
+    private void Learn(double[] levels, float[] at, double hours)
+    {
+        var point = Find(at) ?? Add(at);
+        if (point.IsSettled)
+        {
+            Follow(point, levels, OperatingPoint.WeightOf(hours));
+            return;
+        }
+
+        point.Learn(levels, hours);
+        if (_home is null && _points.Sum(static one => one.IsKnown ? one.Windows : 0) >= KnownPart * Windows)
+        {
+            _home = Commonest;
+        }
+    }
+
+    // A knock or a dead sensor would widen a point for good, and so blind it.
+    private void Tame(double[] levels, OperatingPoint near, float[] at)
+    {
+        var slower = Math.Pow(Math.Min(1, Pace(near, at)), Growth);
+        var isOwn = Find(at) == near;
+        foreach (var (value, kind) in Kinds.Index().Where(static one => one.Item.IsVibration))
+        {
+            var spread = Deviations * near.DeviationOf(value);
+            var highest = isOwn ? kind.Times(near.Means[value] + spread, RiseRule.Factor) : double.NaN;
+            levels[value] =
+                levels[value] < kind.Times(near.Means[value] - spread, Dead * slower) ? double.NaN
+                : levels[value] > highest ? highest
+                : levels[value];
+        }
+    }
 
     private void Follow(OperatingPoint point, double[] levels, double weight)
     {

@@ -14,11 +14,7 @@ internal sealed class RiseRule
     /// <summary>A bearing does not heal, so time accepts no vibration of this many times the amplitude.</summary>
     public const double Factor = 2;
 
-    private const double Deviations = 4;
     private const int InRow = 3;
-
-    // Vibration may grow with this power of the speed.
-    private const double Growth = 3;
 
     // A line near the end of its band may cross it within one point.
     private const double Blur = 0.02;
@@ -130,14 +126,14 @@ internal sealed class RiseRule
             return judged;
         }
 
-        var allowed = Math.Pow(_points.Excess(near, at), Growth);
+        var allowed = _points.Allowance(near, at);
         var pace = _points.Pace(near, at);
         var commonest = _points.Commonest ?? near;
         foreach (var (value, kind) in _points.Kinds.Take(window.Length).Index())
         {
             var usual = UsualLevel(near, value, pace);
             var deviation = Math.Max(near.DeviationOf(value), commonest.DeviationOf(value));
-            var limit = kind.Times(Math.Max(kind.Times(usual, Factor), usual + (Deviations * deviation)), allowed);
+            var limit = kind.Times(Math.Max(kind.Times(usual, Factor), usual + (OperatingPoints.Deviations * deviation)), allowed);
             if (kind.Factor(kind.LevelOf(window[value]), limit) is not double.NaN and var share)
             {
                 var range = new UsualRange(
