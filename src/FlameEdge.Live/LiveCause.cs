@@ -39,7 +39,7 @@ public sealed record LiveCause(string Kind, string What)
         return new(cause.Kind, text.Head)
         {
             Since = text.Lasted is null ? null : cause.Time,
-            Detail = text.Tail.Length == 0 ? null : text.Tail.TrimStart(':', ';', ',', ' '),
+            Detail = text.Tail + text.Race is [_, ..] detail ? detail.TrimStart(':', ';', ',', ' ') : null,
             NeedsAnswer = text.Notice == CauseText.Waiting ? true : null,
         };
     }

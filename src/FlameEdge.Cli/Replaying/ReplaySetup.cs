@@ -47,14 +47,15 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         {
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
             var signal = isFast && !hasWindows ? RecordedBursts.SignalOf(rows) : null;
-            var (fields, point, beside) = FieldsOf(rows, hasFields ? null : signal, hasFields);
+            var (fields, point) = FieldsOf(rows, hasFields ? null : signal, hasFields);
             var settings = agent is not null
                 ? early
                 : WithSignal(WithStates(Assumed(name, fields, isFast, point), rows), signal).With(request.Changes);
             var monitor = settings.ReadMonitor(settings.ReadDataset());
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
             var dataset = Playable(settings.ReadDataset());
-            dataset.OperatingPoint?.RemoveAll(field => !hasWindows && !rows.Fields.Contains(field));
+            DropUnrecorded(dataset, field => hasWindows || rows.Fields.Contains(field));
+            var beside = signal is null || hasFields ? [] : LeaveOutBeside([.. dataset.NumberFields.Intersect(rows.Fields)], rows);
             var plan = new ReplayPlan(dataset, monitor, devices)
             {
                 HasBursts = dataset.Window is { Samples: { } length, Step: null } && length > 1 && length <= signal?.Samples,
@@ -142,10 +143,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
 
         // The rows have times, so with a rate the pause after a short burst would end its window.
         var draft = new DatasetDraft(assumed.Telemetry) { Signal = signal }.With(SignalSettings.Window(signal));
-        return assumed with
-        {
-            Telemetry = (draft.Settings.Window.Samples > signal.Samples ? draft : SignalSettings.WithRate(draft)).ToJson(),
-        };
+        draft = draft.Settings.Window.Samples > signal.Samples ? draft : SignalSettings.WithVibration(SignalSettings.WithRate(draft));
+        return assumed with { Telemetry = draft.ToJson() };
     }
 
     private static ReplaySettings WithStates(ReplaySettings assumed, RecordedRows rows)
@@ -160,16 +159,11 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
     }
 
     // Fields that the user has chosen get no operating point, because the other columns are not read.
-    private static (IReadOnlyList<string> Fields, JsonArray? Point, string[] Notes) FieldsOf(
-        RecordedRows rows,
-        RawSignal? signal,
-        bool areChosen
-    )
+    private static (IReadOnlyList<string> Fields, JsonArray? Point) FieldsOf(RecordedRows rows, RawSignal? signal, bool areChosen)
     {
         var fields = signal?.Fields ?? rows.Fields;
         var point = areChosen ? null : OperatingFields.Proposed([.. rows.Fields.Except(signal?.Fields ?? [])], fields, signal is not null);
-        var notes = signal is null ? [] : LeaveOutBeside([.. fields, .. point?.GetValues<string>() ?? []], rows);
-        return (signal?.Fields ?? (areChosen ? rows.Fields : FieldsOf(rows)), point, notes);
+        return (signal?.Fields ?? (areChosen ? rows.Fields : FieldsOf(rows)), point);
     }
 
     private static IReadOnlyList<string> FieldsOf(RecordedRows rows) =>
@@ -192,6 +186,13 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         return dataset;
     }
 
+    // A recording without the speed is played as one of a single operating point. One without the orders names no race.
+    private static void DropUnrecorded(TelemetrySettings dataset, Predicate<string> isRecorded)
+    {
+        dataset.OperatingPoint?.RemoveAll(field => !isRecorded(field));
+        dataset.BearingOrders = dataset.BearingOrders?.TrueForAll(isRecorded) == true ? dataset.BearingOrders : null;
+    }
+
     private static (RecordingOptions Options, bool HasWindows) WithColumns(RecordingOptions options, TelemetrySettings dataset)
     {
         var columns = new ColumnNames(CsvTable.FormOf(DataFolder.Everywhere, options.Paths[0], options.Csv).Names);
@@ -199,12 +200,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var hasWindows = !dataset.Fields.TrueForAll(columns.Has) && Array.TrueForAll(values, columns.Has);
         var beside = WindowFeatures.BesideOf(dataset).ConvertAll(static one => one.Item);
         values = beside.TrueForAll(columns.Has) ? [.. values, .. beside] : values;
-        if (!hasWindows)
-        {
-            // A recording without the speed is played as one of a single operating point.
-            dataset.OperatingPoint?.RemoveAll(field => !columns.Has(field));
-        }
-
+        DropUnrecorded(dataset, field => hasWindows || columns.Has(field));
         return (
             options with
             {

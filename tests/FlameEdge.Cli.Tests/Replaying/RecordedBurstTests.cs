@@ -52,6 +52,24 @@ public sealed class RecordedBurstTests : Tool
     }
 
     [Fact]
+    public async Task The_columns_bpfo_and_bpfi_name_the_race_and_a_unit_in_the_head_gives_the_velocity()
+    {
+        var random = new PortableRandom(5);
+        var lines =
+            from burst in Enumerable.Range(0, 4)
+            from sample in Enumerable.Range(0, 2048)
+            let since = sample / 6400.0 % (1 / (25 * 5.42))
+            let value = (0.1 * (random.NextDouble() - 0.5)) + (Math.Exp(-700 * since) * Math.Sin(Math.Tau * 2000 * since))
+            select FormattableString.Invariant($"{1_767_571_200 + (3600 * burst) + (sample / 6400.0):F6},5.42,3.58,1500,{value:F5}");
+        var file = Write("pump.csv", $"time,bpfi,bpfo,rpm,x [g]\n{string.Join('\n', lines)}");
+        const string Limits = """limits=[{"field":"x [g] velocity","above":0.1}]""";
+
+        var (_, output, error) = await Outcome.OfAsync(["watch", "--out", Folder, "--file", file, "--set", Limits]);
+
+        Assert.Contains("above the limit of 0.1 mm/s; inner race: x knocks at 5.4", output + error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_stream_with_gaps_has_no_bursts()
     {
         var lines =

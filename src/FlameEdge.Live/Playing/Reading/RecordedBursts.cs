@@ -41,7 +41,7 @@ internal static class RecordedBursts
         foreach (var (field, trace) in traces.Index())
         {
             var varies = 2 * whole.Count(run => run.Varies(field)) > whole.Count;
-            whole.ForEach(run => trace.Add(string.Empty, run.ValueOf(trace.Name, field, varies)));
+            whole.ForEach(run => trace.Add(rows.Devices[run.Device].Name, run.ValueOf(trace.Name, field, varies)));
         }
 
         var source = new SensorSource
@@ -90,6 +90,8 @@ internal static class RecordedBursts
     {
         private readonly double[] _lowest = [.. first.Values];
         private readonly double[] _highest = [.. first.Values];
+
+        public int Device => first.Device;
 
         public int Count { get; private set; }
 

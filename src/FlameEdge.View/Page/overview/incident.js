@@ -65,7 +65,7 @@ export function handlingOf(row) {
 
 // The headline has named the first cause already.
 function firstOf(row, cause) {
-  const reason = cause.kind === "class" && row.alarm?.kind === "class" ? row.alarm.because?.[0] : undefined;
+  const reason = cause.kind === "class" && row.alarm?.kind === "class" && !row.alarm.race ? row.alarm.because?.[0] : undefined;
   if (reason || (cause.kind === "unusual" && cause.detail && !row.isGroup)) {
     return (reason ? reasonOf(reason) : cause.detail) + remarkOf(cause);
   }
