@@ -47,7 +47,8 @@ export const statesOf = row => Object.entries(row.states ?? {}).map(([name, text
 const withUnit = ["", " mean", " std", " min", " max", " rms", " peakToPeak"];
 
 /** A value or a state with the name and the unit that people see. */
-export function captioned(row, value) {
+export function captioned(row, given) {
+  const value = row.bearing && given.name.endsWith(" velocity") ? { ...given, unit: "mm/s" } : given;
   const [field, shown] = Object.entries(row.shown ?? {}).find(([name, { values }]) => (values ?? [name]).includes(value.name)) ?? [];
   if (field === undefined) {
     return { ...value, label: value.name };
