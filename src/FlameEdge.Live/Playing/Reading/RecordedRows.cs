@@ -133,11 +133,12 @@ internal sealed class RecordedRows : IDisposable
     public IEnumerable<RecordedRow> Read()
     {
         var recent = Devices.Select(static _ => new List<RecordedRow>()).ToArray();
+        var isAsRead = _used.SequenceEqual(Enumerable.Range(0, AllFields.Count));
         foreach (var row in _sorted.Read())
         {
             if (!IsRepeat(row, recent[row.Device]))
             {
-                yield return _used.Length == row.Values.Length ? row : Used(row);
+                yield return isAsRead ? row : Used(row);
             }
         }
     }
