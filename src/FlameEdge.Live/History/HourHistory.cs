@@ -132,10 +132,12 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
     }
 
     /// <summary>Lets the hours from this time on be computed again, because late rows are about to join them.</summary>
-    public async Task ReopenAsync(DateTimeOffset from, CancellationToken cancellationToken)
+    public async Task ReopenAsync(DateTimeOffset from, DateTimeOffset now, int devices, CancellationToken cancellationToken)
     {
         var index = await IndexAsync(cancellationToken);
-        var hour = HourFigures.HourOf(from);
+
+        // An hour keeps its figures if some of its minutes are gone, or will be before it is computed.
+        var hour = Math.Max(HourFigures.HourOf(from), HourFigures.HourOf(now - ReachOf(devices)) + 2);
         _pass = hour < _pass?.End ? null : _pass;
         if (hour < index.Done)
         {
@@ -146,11 +148,12 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
 
     private static long FirstOpen(HourIndex index, long hour) => index.Done is { } done && done <= hour + 1 ? done : hour - Week;
 
+    private TimeSpan ReachOf(int devices) => TimeSpan.FromMinutes(HistoryPart.Minutes * windows.Space.PartsKept(devices));
+
     // With many devices and values the windows stay for less than a week, so their figures are stored more often.
     private bool IsDue(long? done, long hour, int devices)
     {
-        var reach = TimeSpan.FromMinutes(HistoryPart.Minutes * windows.Space.PartsKept(devices));
-        var every = (long)Math.Clamp(reach.TotalHours / 2, 1, Day);
+        var every = (long)Math.Clamp(ReachOf(devices).TotalHours / 2, 1, Day);
         return done is not { } last || hour < last || hour / every > last / every;
     }
 

@@ -298,7 +298,7 @@ internal sealed class MonitorRun
     {
         if (output.Rows.Min(static one => one.Row.Arrival is null ? (DateTimeOffset?)null : one.Row.Time) is { } late)
         {
-            await _hours.ReopenAsync(late, cancellationToken);
+            await _hours.ReopenAsync(late, _host.Time.GetUtcNow(), _monitor.Count, cancellationToken);
         }
 
         await _history.AddAsync(output.Rows, cancellationToken);

@@ -103,6 +103,21 @@ public sealed class HourHistoryTests
         Assert.Equal([7f, 1f], (await ReadAsync(s_start, s_start.AddDays(4), s_start.AddDays(30))).Select(static hour => hour.Means[0]));
     }
 
+    [Fact]
+    public async Task A_late_row_joins_the_figures_of_a_day_that_is_stored_already()
+    {
+        await DayAsync(0, 1);
+        var now = s_start.AddDays(1.5);
+
+        await _hours.ReopenAsync(s_start.AddDays(0.5), now, devices: 1, CancellationToken.None);
+        await _windows.AddAsync([("mill", new(s_start.AddDays(0.5), [65], false) { Arrival = now })], CancellationToken.None);
+        await TurnAsync(now);
+
+        var hour = Assert.Single(await ReadAsync(s_start, now, now: s_start.AddDays(30)));
+        Assert.InRange(hour.Extremes.Lows[0], 0, 1);
+        Assert.InRange(hour.Extremes.Highs[0], 65, 66);
+    }
+
     private (LiveHistory Windows, HourHistory Hours) Start(params string[] values)
     {
         var windows = new LiveHistory(_state, "mills", values);
