@@ -34,7 +34,7 @@ internal static class ShownValues
             );
     }
 
-    /// <summary>Rounds a value so that it shows a hundredth of its usual range. Without a range, a short reading stays as it was sent.</summary>
+    /// <summary>Rounds a value to a hundredth of its usual range. Without a range, a short reading stays as it was sent.</summary>
     /// <param name="width">The width of the usual range; 0 if it is not known.</param>
     public static double Round(double value, double width)
     {

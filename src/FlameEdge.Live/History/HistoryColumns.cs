@@ -6,7 +6,7 @@ namespace FlameEdge.Live.History;
 /// <summary>Joins rows to the columns of a chart. A column keeps the least and the greatest of its rows.</summary>
 internal static class HistoryColumns
 {
-    /// <summary>Divides rows into at most so many stretches of equal time, without the empty ones. If few enough, each row is one.</summary>
+    /// <summary>Divides rows into at most so many stretches of equal time, without the empty ones. Few rows stay alone.</summary>
     /// <param name="rows">The rows, oldest first.</param>
     public static List<HistoryRow[]> Of(IReadOnlyList<HistoryRow> rows, int most)
     {

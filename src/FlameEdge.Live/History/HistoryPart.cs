@@ -5,7 +5,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Ten minutes of a device on disk. Its JSON is the form of releases up to 0.5.0, whose rows are windows without a spread.</summary>
+/// <summary>Ten minutes of a device on disk. Its JSON is the form of releases up to 0.5.0, whose rows have no spread.</summary>
 /// <param name="Form">A hash of the names of the rows' values.</param>
 /// <param name="Number">The number of the ten-minute period since 1970.</param>
 /// <param name="Rows">

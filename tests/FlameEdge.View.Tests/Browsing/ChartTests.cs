@@ -150,7 +150,8 @@ public sealed class ChartTests(Chromium chromium)
         await using var agent = await AgentAsync(fleet, _ => Rows(100, 1, 5));
         await using var tab = await OpenAsync(fleet, $"&from={Ago(60)}&to={Ago(40)}");
         await tab.Page.EvaluateExpressionAsync(
-            "{ const from = document.querySelector('.period input'); from.value = '2999-01-01T00:00'; from.dispatchEvent(new Event('change')); }"
+            "{ const from = document.querySelector('.period input'); from.value = '2999-01-01T00:00'; "
+                + "from.dispatchEvent(new Event('change')); }"
         );
         await tab.Page.EvaluateExpressionAsync("document.querySelector('.period .report').textContent = ''");
 

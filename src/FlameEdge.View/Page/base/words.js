@@ -60,7 +60,8 @@ export function captioned(row, given) {
 
 /** All measured values in one line. */
 export const numbers = row => Object.entries(row.numbers ?? {})
-  .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${exact(number.expected)}` : ""}`)
+  .map(([name, { value, unit, expected }]) =>
+    `${name} ${measured(value, unit)}${typeof expected === "number" ? `, expected ${exact(expected)}` : ""}`)
   .join("; ");
 
 /** A device's name. The only device of a dataset may have none, and then has the dataset's. */

@@ -50,7 +50,8 @@ export class Chart {
     });
     this.element = element("figure", { class: "chart" },
       element("figcaption", {}, element("h3", {}, title), this.zoom?.element ?? null, element("div", { class: "files" },
-        this.#button("Picture", "Saves the chart as a picture (PNG)", async () => saveAs(this.name, "png", await pictureOf(this.#seen, this.title))),
+        this.#button("Picture", "Saves the chart as a picture (PNG)", async () =>
+          saveAs(this.name, "png", await pictureOf(this.#seen, this.title))),
         this.#button("Table", "Saves the shown values as a table (CSV)", async () => saveAs(this.name, "csv", tableFile(this.#seen))))),
       this.#summary, element("div", { class: "frame" }, this.#ground, this.#readout.element), this.#report);
     follow(this.#ground, this);

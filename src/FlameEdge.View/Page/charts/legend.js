@@ -18,7 +18,7 @@ export const limitStroke = theme => ({ stroke: theme.limit, "stroke-width": 1.5,
 
 /** How a line's area of the kind `usual` or `extremes` is drawn. An outline keeps a peak visible that is narrower than a pixel. */
 export const fillOf = (kind, line, theme) => kind === "usual" ? { fill: theme.usual, "fill-opacity": 0.22 }
-  : { fill: lineColour(line, theme), "fill-opacity": 0.22, stroke: lineColour(line, theme), "stroke-opacity": 0.6, "stroke-linejoin": "round" };
+  : { fill: lineColour(line, theme), "fill-opacity": 0.22, stroke: lineColour(line, theme), "stroke-opacity": 0.6 };
 
 /** A line's name with its unit. */
 export const titleOf = line => line.unit ? `${line.name}, ${line.unit}` : line.name;

@@ -40,7 +40,7 @@ export function summaryOf(model) {
   }
 
   const lines = model.lines.map(line => {
-    const last = line.points.findLast(([, y]) => y !== null)?.[0];
+    const [last, value] = line.points.findLast(([, y]) => y !== null) ?? [];
     if (last === undefined) {
       return `${line.name} has no values`;
     }
@@ -49,7 +49,7 @@ export function summaryOf(model) {
     const usual = rangeAt(line, "usual", last);
     const then = usual ? `, usually ${rangeText(usual, step)} at that time` : "";
     const more = then + line.limits.map(limit => `, ${limitText(limit, line.unit)}`).join("");
-    return `${line.name} is from ${rangeText(line.ends, step)}, at last ${measured(new Map(line.points).get(last), line.unit, step)}${more}`;
+    return `${line.name} is from ${rangeText(line.ends, step)}, at last ${measured(value, line.unit, step)}${more}`;
   });
   const bands = model.bands.slice(0, 20).map(band => `${band.text} from ${positionOf(model, band.from)} to ${positionOf(model, band.to)}`);
   return `From ${positionOf(model, model.from)} to ${positionOf(model, model.to)}: ${[...lines, ...bands].join(". ")}.`;
