@@ -39,10 +39,11 @@ internal static class ShownValues
     public static double Round(double value, double width)
     {
         var sent = NumberWords.Round(value, DigitsOfReading);
+        var whole = Math.Floor(Math.Log10(Math.Abs(value))) + 1;
         var needed =
-            width > 0 ? Math.Floor(Math.Log10(Math.Abs(value))) + 1 - Math.Floor(Math.Log10(width / 100))
+            width > 0 ? whole - Math.Floor(Math.Log10(width / 100))
             : (float?)sent == (float)value ? DigitsOfReading
-            : Digits;
+            : whole + 2;
         return NumberWords.Round(value, (int)Math.Clamp(needed, Digits, DigitsOfFloat)) ?? 0;
     }
 }
