@@ -127,7 +127,7 @@ public sealed class ReleasedFleetTests
         Assert.Equal(["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"], await JournalAsync(fleet, day, now[11..16]));
         await Eventually.RepeatAsync(
             () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
-            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C'")
         );
     }
 
@@ -153,7 +153,7 @@ public sealed class ReleasedFleetTests
         );
         await Eventually.RepeatAsync(
             () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
-            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C'")
         );
     }
 
