@@ -4,8 +4,8 @@ namespace FlameEdge.Live.Vibration;
 /// <param name="fields">The dataset's fields.</param>
 internal sealed class BurstPlaces(int fields)
 {
-    // This holds 3 × 8192 samples of 64 devices.
-    private const int MaxBytes = 6 << 20;
+    // This holds 3 × 8192 samples of 32 devices.
+    private const int MaxBytes = 3 << 20;
 
     // Two sensors with three axes each.
     private const int MaxAxes = 6;

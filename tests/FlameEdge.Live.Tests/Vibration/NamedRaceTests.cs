@@ -161,7 +161,7 @@ public sealed class NamedRaceTests
 
         var taken = Enumerable.Range(0, 1000).Select(device => places.Take(device, 8192)).Distinct().Count();
 
-        Assert.Equal((63, "first"), (taken, suspect.Owner));
+        Assert.Equal((31, "first"), (taken, suspect.Owner));
     }
 
     private static PlayedAgent AgentOf(Func<IWindowClassifier>? model = null)
