@@ -21,6 +21,7 @@ public class RightsTests
         "view GET /{**path}",
         "view GET /api/devices",
         "view GET /api/history",
+        "view GET /api/spectrum",
         "view GET /api/journal",
         "view GET /api/curve",
         "view GET /api/agents",
