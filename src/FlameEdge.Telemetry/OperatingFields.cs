@@ -24,12 +24,12 @@ internal static class OperatingFields
     public static bool IsSpeed(string field) => Has(field, s_speeds);
 
     /// <summary>The value of the key that a search writes for a dataset; null for none.</summary>
-    /// <remarks>Only a machine whose vibration is measured gets one. Elsewhere a speed may be the very thing to watch.</remarks>
+    /// <remarks>Only a machine whose vibration is measured gets one. Elsewhere a speed or a load may be the very thing to watch.</remarks>
     /// <param name="values">The single values of its senders.</param>
     /// <param name="fields">The fields of the dataset.</param>
     /// <param name="hasSignal">True if its senders also send samples or a spectrum.</param>
     public static JsonArray? Proposed(IReadOnlyList<string> values, IEnumerable<string> fields, bool hasSignal) =>
-        (hasSignal || fields.SelectMany(Words.Of).Any(s_figures.Contains)) && Among(values) is [_, ..] point
+        (hasSignal || (values.Any(IsSpeed) && fields.SelectMany(Words.Of).Any(s_figures.Contains))) && Among(values) is [_, ..] point
             ? new([.. point.Select(static name => (JsonNode)name)])
             : null;
 

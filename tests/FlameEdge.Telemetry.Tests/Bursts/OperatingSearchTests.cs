@@ -15,6 +15,7 @@ public sealed class OperatingSearchTests
     [InlineData("'rpm':#,'temp':#,'x':[@]", "x: rpm; rpm temp: rpm")]
     [InlineData("'wind_speed':#,'x':[@]", "x: ; wind_speed: ")]
     [InlineData("'rpm':#,'vib_rms':#", "rpm vib_rms: rpm")]
+    [InlineData("'load':#,'vib_rms':#", "load vib_rms: ")]
     [InlineData("'speed':#,'temp':#", "speed temp: ")]
     public void Speed_and_load_set_the_point(string members, string datasets)
     {
