@@ -19,7 +19,6 @@ internal sealed class UsualBehaviour
     private const int EnoughForFit = 2000;
 
     private readonly DetectorSettings _settings;
-    private int _valueCount;
     private OperatingMode[] _modes = [];
     private long _judged;
 
@@ -30,7 +29,7 @@ internal sealed class UsualBehaviour
     public UsualBehaviour(DetectorSettings settings, int valueCount, UsualMemory? memory = null)
     {
         _settings = settings;
-        _valueCount = valueCount;
+        ValueCount = valueCount;
         if (memory?.Modes.All(mode => mode.Lows.Length == valueCount && mode.Highs.Length == valueCount) != true)
         {
             memory = new();
@@ -45,6 +44,9 @@ internal sealed class UsualBehaviour
 
     /// <summary>Learns the limit from the scores of each day.</summary>
     public DailyLimit Days { get; private set; }
+
+    /// <summary>The number of values of a window.</summary>
+    public int ValueCount { get; private set; }
 
     /// <summary>The modes.</summary>
     public ReadOnlySpan<OperatingMode> Modes => _modes;
@@ -64,7 +66,7 @@ internal sealed class UsualBehaviour
     /// <param name="age">The time for which the device has been watched, to learn the limit again; null to keep the limit.</param>
     public void Change(int kept, int valueCount, TimeSpan? age)
     {
-        _valueCount = valueCount;
+        ValueCount = valueCount;
         _modes = Array.ConvertAll(_modes, mode => mode.With(kept, valueCount));
         if (age is { } begun)
         {
@@ -135,7 +137,7 @@ internal sealed class UsualBehaviour
         if (history.Count > 0)
         {
             var kept = Array.FindAll(_modes, mode => mode.IsKept);
-            var found = ModeFinder.Find(history, _valueCount, MaxModes - kept.Length);
+            var found = ModeFinder.Find(history, ValueCount, MaxModes - kept.Length);
             var learned = found.Select(mode => OperatingMode.Of(mode.Columns, mode.Rows.Length, _settings.UsualPart, isKept: false));
             _modes = [.. kept, .. learned];
         }
@@ -158,7 +160,7 @@ internal sealed class UsualBehaviour
         // Leave one place for a mode from the history.
         var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 2).ToArray();
         var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 1 - kept.Length);
-        var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept);
+        var accepted = OperatingMode.Of(ModeFinder.Columns(windows, ValueCount), windows.Count, _settings.UsualPart, isKept);
         if (MostCommon is { } common)
         {
             accepted = accepted.AtLeastAsWideAs(common);
@@ -178,7 +180,7 @@ internal sealed class UsualBehaviour
     /// <summary>Replaces the modes by stored ones, unless those have another number of values.</summary>
     public void Restore(OperatingMode[] modes)
     {
-        if (Array.TrueForAll(modes, mode => mode.Lows.Length == _valueCount))
+        if (Array.TrueForAll(modes, mode => mode.Lows.Length == ValueCount))
         {
             _modes = Array.ConvertAll(modes, mode => mode with { LastSeen = ++_judged });
         }
@@ -191,7 +193,7 @@ internal sealed class UsualBehaviour
     {
         var mode = Nearest(window) is { } nearest ? Likest(window, _modes[nearest.Mode]) : MostCommon;
         var ranges = new List<UsualRange>();
-        for (var value = 0; mode is not null && value < _valueCount; value++)
+        for (var value = 0; mode is not null && value < ValueCount; value++)
         {
             if (!float.IsNaN(mode.Lows[value]))
             {

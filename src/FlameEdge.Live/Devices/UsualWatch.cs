@@ -50,6 +50,7 @@ internal sealed class UsualWatch
         _differences = memory?.Usual?.Differences ?? [];
         var learned = memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds));
         _usual = new(_settings, Names.Length, learned);
+        Comparer = new(_windows, _usual);
         var homes = (learned?.Homes ?? HomeRanges.None).With(Names.Length, Names.Length);
         _hold = new(_settings, _usual, homes, learned?.Hold, now) { Kinds = _judged.HasSpectrum ? ValueKind.Of(_judged.Names) : [] };
         if (learned?.Homes is null)
@@ -71,6 +72,12 @@ internal sealed class UsualWatch
             _alarms.Suspend(now);
         }
     }
+
+    /// <summary>Compares windows with the device's modes.</summary>
+    public WindowComparer Comparer { get; }
+
+    /// <inheritdoc cref="WindowComparer.Ranges"/>
+    public IReadOnlyList<UsualRange> Ranges => Comparer.Ranges(_window);
 
     /// <summary>True if unusual behaviour has lasted.</summary>
     public bool IsOn => _alarms.IsOn || _hold.Alarm.IsOn || _rise.Alarm.IsOn;
@@ -132,9 +139,6 @@ internal sealed class UsualWatch
 
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
     public OperatingMode[] Modes => _usual.Save().Modes;
-
-    /// <summary>The device's modes with a range for each value of a window.</summary>
-    public OperatingMode[] ShownModes => _windows.Shown(Modes);
 
     /// <inheritdoc cref="UsualBehaviour.HasModes"/>
     public bool HasModes => _usual.HasModes;
@@ -229,18 +233,6 @@ internal sealed class UsualWatch
             : _sound;
     }
 
-    /// <inheritdoc cref="UsualBehaviour.IsBeyond"/>
-    public bool IsBeyond(float[] features) => _usual.IsBeyond(Whole(_windows.Of(features)));
-
-    /// <summary>True if a window differs from the machine's commonest ones only by its operating point.</summary>
-    public bool IsExplained(float[] features) => !_windows.IsCommonest(features) && !IsBeyond(features) && !_windows.HasRisen(features);
-
-    /// <summary>A window without what the operating point or a tilt can change.</summary>
-    public float[] Comparable(float[] features) => _windows.IsCommonest(features) ? _judged.Widen(_judged.Narrow(features)) : [];
-
-    /// <summary>The rows that are of the same operating point as the last window.</summary>
-    public HistoryRow[] AtThisPoint(IEnumerable<HistoryRow> rows) => [.. rows.Where(row => _windows.IsLike(_windows.Whole, row.Values))];
-
     /// <summary>Discards the last window, because it is out of date.</summary>
     /// <param name="isPause">
     /// True ends the alarm. False is for a silence, after which the alarm continues if the next window shows its cause.
@@ -305,7 +297,7 @@ internal sealed class UsualWatch
         Names.Contains(reason.Value) && (reason.Check == RiseRule.Name || ChecksOf(reason).Any(_detector.Rule.IsReady));
 
     /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
-    /// <remarks>At another operating point this is true as well. <see cref="IsLike"/> then keeps the alarm from ending.</remarks>
+    /// <remarks>At another operating point this is true as well. <see cref="WindowComparer.IsLike"/> then keeps the alarm from ending.</remarks>
     public bool HasChecked(LiveReason? reason) =>
         _isJudged
         && !_alarms.IsSuspended
@@ -316,10 +308,6 @@ internal sealed class UsualWatch
             || !Watches(reason)
             || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.Rule.HasJudged))
         );
-
-    /// <inheritdoc cref="UsualBehaviour.IsLike"/>
-    public bool IsLike(float[] fault, float[] window) =>
-        _windows.IsLike(fault, window) && _usual.IsLike(_windows.Of(fault), _windows.Of(window));
 
     /// <summary>Turns all checks off after a repair. Only new windows can turn them on again.</summary>
     public void Repair(TimeSpan now)
@@ -382,13 +370,13 @@ internal sealed class UsualWatch
 
         // An answer to a further fault is not about the held change.
         var keepsGross = answer.IsByTime || (isPresent && IsBesideHold);
-        windows = [.. Seen(windows).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
+        windows = [.. Comparer.Seen(windows).Select(shown => keepsGross ? _hold.WithoutGross(shown, !answer.IsByTime) : shown)];
         _hold.NoteAccepted(windows);
 
         // Windows that are already usual need no new mode.
-        if ((!keepsGross && _hold.IsGross) || windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
+        if ((!keepsGross && _hold.IsGross) || windows.Any(shown => _usual.Judge(Comparer.Whole(shown)) is not { Score: <= 1 }))
         {
-            _usual.Accept([.. windows.Select(Whole)], isKept: !answer.IsByTime, falseAlarm);
+            _usual.Accept([.. windows.Select(Comparer.Whole)], isKept: !answer.IsByTime, falseAlarm);
         }
 
         if (wasAlarm)
@@ -436,8 +424,8 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True if the windows belong to the present alarm. No check learns until that alarm ends.</param>
     public void Reject(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isPresent)
     {
-        windows = [.. Seen(windows)];
-        _usual.Reject([.. windows.Select(Whole)]);
+        windows = [.. Comparer.Seen(windows)];
+        _usual.Reject([.. windows.Select(Comparer.Whole)]);
         _detector.Daily?.Reject(answer.From, answer.To, windows);
         _isChanged = true;
         _isConfirmed |= isPresent;
@@ -447,29 +435,10 @@ internal sealed class UsualWatch
         }
     }
 
-    /// <summary>The usual range of each value, in the mode of the last window.</summary>
-    /// <remarks>None on the first day, before <see cref="UsualBehaviour.FewestForRange"/> windows are learned.</remarks>
-    public IReadOnlyList<UsualRange> Ranges()
-    {
-        var back = _windows.Back;
-        return
-        [
-            .. from range in RangesOf(_window)
-            let value = range.Value
-            select new UsualRange(
-                _judged.PlaceOf(value),
-                back(value, range.Is),
-                back(value, range.Low),
-                back(value, range.High),
-                range.Limit
-            ),
-        ];
-    }
-
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
-        new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily)
+        new AlarmReasons(_terms, Names, Comparer.RangesOf(_hold.Hide(_window)), _detector.Daily)
         {
             Back = _windows.Back,
             Risen = _rise.Alarm.IsOn ? [.. _rise.Risen] : [],
@@ -481,10 +450,11 @@ internal sealed class UsualWatch
 
     /// <inheritdoc cref="AlarmReasons.Beyond"/>
     public IEnumerable<Finding> Findings() =>
-        new AlarmReasons(_terms, Names, RangesOf(_hold.Hide(_window)), _detector.Daily).Beyond(_alarms.On);
+        new AlarmReasons(_terms, Names, Comparer.RangesOf(_hold.Hide(_window)), _detector.Daily).Beyond(_alarms.On);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
-    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, RangesOf(_window), null) { Back = _windows.Back }.Limits();
+    public IReadOnlyList<LiveReason> Limits() =>
+        new AlarmReasons(_terms, Names, Comparer.RangesOf(_window), null) { Back = _windows.Back }.Limits();
 
     /// <summary>The state to restore after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)
@@ -524,12 +494,6 @@ internal sealed class UsualWatch
 
     private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
 
-    private IEnumerable<float[]> Seen(IEnumerable<float[]> windows) =>
-        windows.Select(_windows.Of).Where(static window => window.AsSpan().ContainsAnyExcept(float.NaN));
-
-    private IReadOnlyList<UsualRange> RangesOf(float[] window) =>
-        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(window);
-
     private void FollowHomes(ReadOnlySpan<float> window)
     {
         if (_usual.Days.IsSettled)
@@ -560,15 +524,8 @@ internal sealed class UsualWatch
 
     private HistoryRow ForFit(HistoryRow row)
     {
-        var whole = Whole(_windows.Of(row.Values));
+        var whole = Comparer.Whole(_windows.Of(row.Values));
         var values = _detector.Levels?.Spikes.Without(whole) ?? whole;
         return values == row.Values ? row : row with { Values = values };
-    }
-
-    // Without a model the last values are missing.
-    private float[] Whole(float[] shown)
-    {
-        var missing = _judged.Names.Count + _differences.Length - shown.Length;
-        return missing <= 0 ? shown : [.. shown, .. Enumerable.Repeat(float.NaN, missing)];
     }
 }

@@ -235,10 +235,10 @@ internal sealed class WatchedDevice
     public string Shown => _shown.Text;
 
     /// <summary>The usual range of each value, in the device's last mode.</summary>
-    public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
+    public IReadOnlyList<UsualRange> Usual => _usual.Ranges;
 
     /// <summary>Its operating modes; empty while it has no usual ranges.</summary>
-    public OperatingMode[] Modes => Usual.Count == 0 ? [] : _usual.ShownModes;
+    public OperatingMode[] Modes => Usual.Count == 0 ? [] : _usual.Comparer.ShownModes;
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();
@@ -329,13 +329,15 @@ internal sealed class WatchedDevice
     {
         _clock.NoteWindow(now);
         named =
-            named is { } fault && model.IsLive && _terms.AlarmClasses.Contains(fault.Class) && _usual.IsExplained(features) ? null : named;
+            named is { } fault && model.IsLive && _terms.AlarmClasses.Contains(fault.Class) && _usual.Comparer.IsExplained(features)
+                ? null
+                : named;
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
         var compared = _numbers.Take(features, samples ?? features, now);
         if (
             !IsPaused
             && !_terms.IsMedia
-            && _changes.Take(_usual.Comparable(features), _usual.IsLearning, now, utc, States.ModeCount) is { } question
+            && _changes.Take(_usual.Comparer.Comparable(features), _usual.IsLearning, now, utc, States.ModeCount) is { } question
             && !_classes.ShowsFault
         )
         {
@@ -389,7 +391,7 @@ internal sealed class WatchedDevice
             return null;
         }
 
-        var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_usual.IsBeyond(features);
+        var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_usual.Comparer.IsBeyond(features);
         return new(time, features, IsUnusual: !isUsual) { Mode = States.ModeText };
     }
 

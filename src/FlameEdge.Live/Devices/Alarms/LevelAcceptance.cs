@@ -118,7 +118,7 @@ internal sealed class LevelAcceptance(
     /// <param name="rows">The device's history, back to the series and to <see cref="MovingValues.Reach"/>.</param>
     public LiveAlarmEnd? TryAccept(LiveAlarm cause, IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
     {
-        rows = usual.AtThisPoint(rows);
+        rows = usual.Comparer.AtThisPoint(rows);
         HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
 
         // A check may stay on for hours after its value is back. Then there is nothing to accept.
@@ -129,7 +129,7 @@ internal sealed class LevelAcceptance(
             || cause.Acknowledged is not null
             || reason is null
             || usual.IsOftenGross(ofAlarm)
-            || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
+            || usual.Ranges.Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
         )
         {
             return null;

@@ -70,7 +70,7 @@ internal sealed class AlarmMode(UsualWatch usual, StateWatch states, ModeMark? s
         }
 
         Mark =
-            states.IsIn(mark.States) && usual.IsLike(mark.Window, window)
+            states.IsIn(mark.States) && usual.Comparer.IsLike(mark.Window, window)
                 ? mark with
                 {
                     AwaySeconds = null,
