@@ -23,13 +23,16 @@ internal static class OperatingFields
     /// <summary>True for names such as <c>rpm</c> and <c>motor.speed</c>, but not for <c>wind_speed</c> or <c>rated_rpm</c>.</summary>
     public static bool IsSpeed(string field) => Has(field, s_speeds);
 
+    /// <summary>True for a figure that a sensor has computed from its vibration, such as <c>vib_rms</c>.</summary>
+    public static bool IsFigure(string field) => Words.Of(field).Exists(s_figures.Contains);
+
     /// <summary>The value of the key that a search writes for a dataset; null for none.</summary>
     /// <remarks>Only a machine whose vibration is measured gets one. Elsewhere a speed or a load may be the very thing to watch.</remarks>
     /// <param name="values">The single values of its senders.</param>
     /// <param name="fields">The fields of the dataset.</param>
     /// <param name="hasSignal">True if its senders also send samples or a spectrum.</param>
     public static JsonArray? Proposed(IReadOnlyList<string> values, IEnumerable<string> fields, bool hasSignal) =>
-        (hasSignal || (values.Any(IsSpeed) && fields.SelectMany(Words.Of).Any(s_figures.Contains))) && Among(values) is [_, ..] point
+        (hasSignal || (values.Any(IsSpeed) && fields.Any(IsFigure))) && Among(values) is [_, ..] point
             ? new([.. point.Select(static name => (JsonNode)name)])
             : null;
 

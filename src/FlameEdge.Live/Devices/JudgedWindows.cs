@@ -70,7 +70,7 @@ internal sealed class JudgedWindows
         Rise.Take(Narrow, _at, mayBegin: IsReady && (hasAlarm || !IsChecked || checks.Limit is null));
         var judged = _points.ToHome(Narrow, _at);
         var isUsual = IsChecked && checks.Limit is not null ? !checks.IsBeyond(judged) : !(IsReady && Rise.HasRisen);
-        if (isUsual && !hasAlarm)
+        if (isUsual && !hasAlarm && _at.SequenceEqual(ToldBy(window)))
         {
             _points.Learn(Narrow, _at, step / _settings.Hour);
         }
@@ -112,9 +112,11 @@ internal sealed class JudgedWindows
         _at = PointOf(window);
     }
 
-    private float[] PointOf(float[] window)
+    private float[] PointOf(float[] window) => _pointPlaces.Length == 0 ? [] : _points.PointOf(Values.Narrow(window), ToldBy(window));
+
+    private float[] ToldBy(float[] window)
     {
-        var at = _pointPlaces.Length == 0 ? [] : new float[_pointPlaces.Length];
+        var at = new float[_pointPlaces.Length];
         for (var field = 0; field < at.Length; field++)
         {
             at[field] = _pointPlaces[field] < window.Length ? window[_pointPlaces[field]] : float.NaN;

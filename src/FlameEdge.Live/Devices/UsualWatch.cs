@@ -55,7 +55,7 @@ internal sealed class UsualWatch
         _hold = new(_settings, _usual, homes, learned?.Hold, now) { Kinds = _judged.HasSpectrum ? ValueKind.Of(_judged.Names) : [] };
         if (learned?.Homes is null)
         {
-            FollowHomes([]);
+            FollowHomes([], TimeSpan.Zero);
         }
 
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
@@ -348,7 +348,7 @@ internal sealed class UsualWatch
         if (!HasHeldValue)
         {
             _usual.Learn([.. rows.Select(ForFit).Where(static row => row.Values.AsSpan().ContainsAnyExcept(float.NaN))], age);
-            FollowHomes(_window);
+            FollowHomes(_window, age);
         }
     }
 
@@ -494,11 +494,11 @@ internal sealed class UsualWatch
 
     private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
 
-    private void FollowHomes(ReadOnlySpan<float> window)
+    private void FollowHomes(ReadOnlySpan<float> window, TimeSpan age)
     {
         if (_usual.Days.IsSettled)
         {
-            _hold.Follow(window);
+            _hold.Follow(window, age);
         }
     }
 

@@ -134,6 +134,23 @@ public sealed class OperatingPointTests
         Func<double[], double[]> Loaded(double times) => burst => Times(times * (0.86 + (0.28 * fan.Draw.NextDouble())))(burst);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_bearing_that_wears_for_months_raises_an_alarm_that_stays(bool knowsSpeed)
+    {
+        var pump = new PlayedBursts(8).Run(Week, _ => 1500);
+        for (var day = 1; day <= 90; day++)
+        {
+            pump.Run(24, _ => 1500, change: Times(Math.Pow(3, day / 90.0)));
+        }
+
+        var last = (await pump.PlayAsync(knowsSpeed))[^1];
+
+        Assert.True(last.IsOpen);
+        Assert.InRange(last.Began(), 7, 7 + 65);
+    }
+
     private static Func<double[], double[]> Times(double factor) => burst => Array.ConvertAll(burst, sample => factor * sample);
 
     private static async Task<int> CountAlarmedAsync(Damage damage)
@@ -144,7 +161,7 @@ public sealed class OperatingPointTests
             var machine = new PlayedBursts(seed);
             double[] speeds = [machine.AnySpeed(), machine.AnySpeed(), machine.AnySpeed()];
             machine.Run(Week, hour => speeds[hour / 4 % 2]).Run(48, _ => speeds[2], damage);
-            count += (await machine.PlayAsync()).Any(static alarm => alarm.Began() >= 7) ? 1 : 0;
+            count += (await machine.PlayAsync()).Any(alarm => (damage == Damage.None ? alarm.Ended() : alarm.Began()) >= 7) ? 1 : 0;
         }
 
         return count;

@@ -12,7 +12,7 @@ public sealed class StoredPointTests
     private static readonly TimeSpan s_step = 10 * Minute;
     private readonly Random _noise = new(1);
     private readonly TelemetrySettings _dataset = Assert.Single(
-        Datasets($"{Measuring("'vrms'")},'classes':['ok','bearing'],'operatingPoint':['rpm','load']").Sources
+        Datasets($"{Measuring("'vrms','temp'")},'classes':['ok','bearing'],'operatingPoint':['rpm','load']").Sources
     );
 
     [Fact]
@@ -63,8 +63,41 @@ public sealed class StoredPointTests
     }
 
     [Theory]
+    [InlineData(1400, 2, 94)]
+    [InlineData(0, 0.1, 94)]
+    [InlineData(0, 2.6, 50)]
+    [InlineData(25, 2.6, 50)]
+    public async Task A_fault_is_found_also_if_it_changes_the_speed_or_the_speed_is_wrong(int rpm, double vibration, double temperature)
+    {
+        var agent = Agent();
+        await RunAsync(agent, 3 * Day, 1500, 2);
+
+        await RunAsync(agent, Hour, rpm, vibration, temperature: temperature);
+        Assert.Equal(["unusual"], agent.Kinds());
+
+        await RunAsync(agent, 6 * Hour, 1500, 2);
+        Assert.True(rpm == 1400 || agent.Kinds() is []);
+    }
+
+    [Fact]
+    public async Task Windows_without_a_speed_are_judged_at_the_point_that_they_fit()
+    {
+        var agent = Agent();
+        for (var shift = 0; shift < 9; shift++)
+        {
+            await RunAsync(agent, 5 * Hour, 1500, 2);
+            await RunAsync(agent, 3 * Hour, 1000, 1.3);
+        }
+
+        await RunAsync(agent, 3 * Hour, null, 1.3);
+        Assert.Empty(agent.Raised);
+
+        await RunAsync(agent, Hour, null, 2.6);
+        Assert.Single(agent.Raised);
+    }
+
+    [Theory]
     [InlineData(1900, 3.2, false)]
-    [InlineData(0, 3.2, false)]
     [InlineData(1900, 12, true)]
     [InlineData(1500, 3.2, true)]
     public async Task A_live_site_gives_no_name_to_a_new_speed(int rpm, double vibration, bool isNamed)
@@ -90,10 +123,12 @@ public sealed class StoredPointTests
     private PlayedAgent Agent(Func<IWindowClassifier>? model = null) =>
         new(_dataset, Assert.Single(Monitors("'model':'plant','alarm':{'acceptAfter':'24h'}").Monitors), model);
 
-    private Task RunAsync(PlayedAgent agent, TimeSpan length, int rpm, double vibration, int load = 80) =>
+    private Task RunAsync(PlayedAgent agent, TimeSpan length, int? rpm, double vibration, int load = 80, double temperature = 50) =>
         agent.PlayAsync(length, s_step, () =>
-            agent.Say($"'rpm':{rpm},'load':{load},'vrms':{vibration + (0.1 * (_noise.NextDouble() - 0.5))}")
+            agent.Say($"{(rpm is null ? null : $"'rpm':{rpm},'load':{load},")}'vrms':{Noisy(vibration)},'temp':{Noisy(temperature)}")
         );
+
+    private double Noisy(double value) => value + (0.1 * (_noise.NextDouble() - 0.5));
 
     private sealed class LoudLearner : IWindowLearner
     {

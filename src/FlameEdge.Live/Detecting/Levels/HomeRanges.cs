@@ -59,12 +59,20 @@ internal sealed record HomeRanges(float[] Lows, float[] Highs, float[] Widths, f
 
     /// <summary>Follows the modes of a fit. A value that has moved is followed slowly, until it is back.</summary>
     /// <param name="isAnswered">True for a value of which people have called a gross level usual.</param>
-    public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window, Func<int, bool> isAnswered)
+    /// <param name="isYoung">True in a device's first week. After it, only an answer raises the range of a vibration.</param>
+    public void Follow(IEnumerable<OperatingMode> modes, ReadOnlySpan<float> window, Func<int, bool> isAnswered, bool isYoung)
     {
         var learned = modes.Where(static mode => !mode.IsKept).ToList();
         for (var value = 0; value < Lows.Length; value++)
         {
+            var (low, high) = (Lows[value], Highs[value]);
             Follow(learned, value, value < window.Length ? window[value] : float.NaN, isAnswered(value));
+
+            // A bearing may wear so slowly that no check notices it.
+            if (Highs[value] > high && value < Kinds.Length && Kinds[value].IsVibration && !isYoung && !isAnswered(value))
+            {
+                (Lows[value], Highs[value]) = (low, high);
+            }
         }
     }
 

@@ -10,6 +10,8 @@ internal sealed class LevelHold
     /// <summary>The name of the hold in an alarm's reasons.</summary>
     public const string Name = "level";
 
+    private const int YoungDays = 7;
+
     private readonly DetectorSettings _settings;
     private readonly UsualBehaviour _range;
     private readonly CheckAlarms _alarm;
@@ -152,8 +154,14 @@ internal sealed class LevelHold
             .Any(value => !(IsHiding && _values[value].IsHeld) && IsOften(windows, window => IsGrossIn(window, value)));
 
     /// <summary>Lets the ranges follow the modes of a fit.</summary>
-    public void Follow(ReadOnlySpan<float> window) =>
-        Homes.Follow(_range.Modes.ToArray(), window, value => _values[value] is { IsAnswered: true } or { AllowedHours: not null });
+    /// <param name="age">How long the device has been watched.</param>
+    public void Follow(ReadOnlySpan<float> window, TimeSpan age) =>
+        Homes.Follow(
+            _range.Modes.ToArray(),
+            window,
+            value => _values[value] is { IsAnswered: true } or { AllowedHours: not null },
+            age < _settings.Day * YoungDays
+        );
 
     /// <summary>Notes the values that an acceptance has moved out of their range.</summary>
     public void NoteAccepted(IReadOnlyList<float[]> windows) =>

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Detecting.Points;
 
 /// <summary>
 /// Learns a machine's operating points, and converts each window to one of them, its home. So the modes and all checks see a machine that
-/// never changes its speed. Without fields, and for a window that lacks them, nothing is converted.
+/// never changes its speed. Without fields, nothing is converted.
 /// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class OperatingPoints
@@ -26,7 +26,11 @@ internal sealed class OperatingPoints
     // A machine stands at this part of home's speed.
     private const double Standing = 0.03;
 
-    // A fault that is found at a new point is looked for again within this many tolerances.
+    // Unless it vibrates with this part of its usual amplitude. Then its speed is wrong.
+    private const double Running = 0.7;
+
+    // A fault is looked for again within this many tolerances. The rule finds only gross ones, which show further away.
+    private const double KnownNearby = 3;
     private const double Nearby = 6;
 
     // An answer about this many new points is about the machine, and not about one of its speeds.
@@ -75,6 +79,13 @@ internal sealed class OperatingPoints
     /// <summary>True if a window has none of the fields.</summary>
     public static bool IsMissing(float[] at) => Array.TrueForAll(at, float.IsNaN);
 
+    /// <summary>The point of a window. If its speed is missing or wrong, that is the point that its values fit best.</summary>
+    /// <param name="told">The values of the fields.</param>
+    public float[] PointOf(float[] window, float[] told) =>
+        _points.Count > 0 && (IsMissing(told) || (IsStanding(told) && Vibrates(window)))
+            ? _points.Where(point => point.IsKnown || _home is null).MinBy(point => Misfit(point, window))?.At ?? told
+            : told;
+
     /// <summary>True if the machine stands still.</summary>
     public bool IsStanding(float[] at)
     {
@@ -102,8 +113,8 @@ internal sealed class OperatingPoints
         IsMissing(fault)
         || IsMissing(at)
         || (
-            IsStanding(fault) || IsStanding(at) ? IsStanding(fault) == IsStanding(at)
-            : Find(fault) is { IsKnown: true } known ? Find(at) == known
+            IsStanding(fault) || IsStanding(at) ? IsStanding(fault)
+            : Find(fault)?.IsKnown == true ? Find(at)?.IsKnown == true && Distance(fault, at) <= KnownNearby
             : Distance(fault, at) <= Nearby
         );
 
@@ -140,8 +151,12 @@ internal sealed class OperatingPoints
                         .ValueOf(point.Means[value] + ((Kinds[value].LevelOf(number) - home.Means[value]) / ScaleOf(point, home, value)))
             : static (_, number) => number;
 
-    /// <summary>The nearest point, however far it is; null for none.</summary>
-    public OperatingPoint? Nearest(float[] at) => _points.MinBy(point => Distance(point.At, at));
+    /// <summary>The nearest point, however far it is, or the commonest for a standstill; null for none.</summary>
+    public OperatingPoint? Nearest(float[] at) => IsStanding(at) ? Commonest : _points.MinBy(point => Distance(point.At, at));
+
+    /// <summary>The highest level that a value has at any point.</summary>
+    public double HighestLevelOf(int value) =>
+        _points.Aggregate(double.NaN, (most, point) => double.MaxNumber(most, LevelOf(point, value)));
 
     /// <summary>The level that a value has at a point at present.</summary>
     public double LevelOf(OperatingPoint point, int value) => point.Means[value] + _shift[value];
@@ -248,6 +263,26 @@ internal sealed class OperatingPoints
             _home = Commonest;
         }
     }
+
+    private bool Vibrates(float[] window) =>
+        Commonest is { } usual
+        && Kinds
+            .Take(window.Length)
+            .Index()
+            .Any(one =>
+                one.Item.Scale is Scale.Amplitude or Scale.Figure
+                && one.Item.LevelOf(window[one.Index]) > one.Item.Times(LevelOf(usual, one.Index), Running)
+            );
+
+    // Each value counts by a logarithm, so that a fault in a few of them cannot choose the point.
+    private double Misfit(OperatingPoint point, float[] window) =>
+        Kinds
+            .Take(window.Length)
+            .Select(
+                (kind, value) => Math.Abs(kind.LevelOf(window[value]) - LevelOf(point, value)) / (Commonest ?? point).DeviationOf(value)
+            )
+            .Where(double.IsFinite)
+            .Sum(static deviations => Math.Log(1 + deviations));
 
     // A knock or a dead sensor would widen a point for good, and so blind it.
     private void Tame(double[] levels, OperatingPoint near, float[] at)

@@ -16,6 +16,9 @@ internal sealed class RiseRule
 
     private const int InRow = 3;
 
+    // A temperature never doubles. It lags behind the speed, so it is compared with its highest level at any point.
+    private const double AmountFactor = 1.25;
+
     // A line near the end of its band may cross it within one point.
     private const double Blur = 0.02;
 
@@ -26,6 +29,7 @@ internal sealed class RiseRule
     private List<(UsualRange Range, double Limit, double Share)> _judged = [];
     private int _calm;
     private bool _mayBegin;
+    private bool _isStanding;
 
     /// <param name="memory">The stored state; null for none.</param>
     public RiseRule(DetectorSettings settings, OperatingPoints points, PointMemory? memory, TimeSpan now)
@@ -59,12 +63,14 @@ internal sealed class RiseRule
     /// <summary>True if a value of this window has risen. It changes nothing.</summary>
     public bool Finds(float[] window, float[] at) => Judge(window, at) is [{ Share: > 1 }, ..];
 
-    /// <summary>Judges a window. A standstill changes nothing.</summary>
+    /// <summary>Judges a window. A calm standstill does not show that a rise of the running machine is over.</summary>
     /// <param name="mayBegin">False while the checks judge, and find nothing. They know the machine better.</param>
     public void Take(float[] window, float[] at, bool mayBegin)
     {
-        if (Review(window, at))
+        var isStanding = _points.IsStanding(at);
+        if ((!isStanding || _isStanding || Finds(window, at)) && Review(window, at))
         {
+            _isStanding = isStanding;
             var risen = Risen.Select(static one => one.Range.Value).ToHashSet();
             for (var value = 0; value < _runs.Length; value++)
             {
@@ -121,19 +127,23 @@ internal sealed class RiseRule
     private List<(UsualRange Range, double Limit, double Share)> Judge(float[] window, float[] at)
     {
         List<(UsualRange Range, double Limit, double Share)> judged = [];
-        if (OperatingPoints.IsMissing(at) || _points.IsStanding(at) || _points.Nearest(at) is not { } near)
+        if (OperatingPoints.IsMissing(at) || _points.Nearest(at) is not { } near)
         {
             return judged;
         }
 
         var allowed = _points.Allowance(near, at);
-        var pace = _points.Pace(near, at);
+        var pace = _points.IsStanding(at) ? 1 : _points.Pace(near, at);
         var commonest = _points.Commonest ?? near;
         foreach (var (value, kind) in _points.Kinds.Take(window.Length).Index())
         {
-            var usual = UsualLevel(near, value, pace);
+            var isAmount = kind.Scale == Scale.Amount;
+            var usual = isAmount ? _points.HighestLevelOf(value) : UsualLevel(near, value, pace);
             var deviation = Math.Max(near.DeviationOf(value), commonest.DeviationOf(value));
-            var limit = kind.Times(Math.Max(kind.Times(usual, Factor), usual + (OperatingPoints.Deviations * deviation)), allowed);
+            var limit = kind.Times(
+                Math.Max(kind.Times(usual, isAmount ? AmountFactor : Factor), usual + (OperatingPoints.Deviations * deviation)),
+                allowed
+            );
             if (kind.Factor(kind.LevelOf(window[value]), limit) is not double.NaN and var share)
             {
                 var range = new UsualRange(

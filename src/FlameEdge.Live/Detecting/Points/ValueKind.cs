@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Detecting.Points;
@@ -10,8 +11,11 @@ internal enum Scale
     /// <summary>It tells no size, as the kurtosis.</summary>
     None,
 
-    /// <summary>The mean of a field without a spectrum. It may be zero or negative.</summary>
+    /// <summary>The mean of a field without a spectrum, such as a temperature. It may be zero or negative.</summary>
     Amount,
+
+    /// <summary>The same for a sensor's own figure of vibration.</summary>
+    Figure,
 
     /// <summary>It is proportional to the amplitude, as the deviation.</summary>
     Amplitude,
@@ -41,7 +45,8 @@ internal readonly record struct ValueKind(Scale Scale, int? Band = null)
                         null or { Feature: "kurtosis" or "min" or "max" } => default,
                         { Feature: null } => new(Scale.Power),
                         { Feature: var feature } when IsBand(feature) => new(Scale.Power, BandOf(names[place])),
-                        { Feature: "mean", Field: var field } => new(signals.Contains(field) ? Scale.None : Scale.Amount),
+                        { Feature: "mean", Field: var field } when signals.Contains(field) => default,
+                        { Feature: "mean", Field: var field } => new(OperatingFields.IsFigure(field) ? Scale.Figure : Scale.Amount),
                         { Field: var field } => new(signals.Contains(field) ? Scale.Amplitude : Scale.None),
                     }
             ),
@@ -60,7 +65,7 @@ internal readonly record struct ValueKind(Scale Scale, int? Band = null)
     /// <summary>The level at this many times the amplitude; NaN if that has no meaning.</summary>
     public double Times(double level, double factor) =>
         IsVibration ? level + (2 * Math.Log10(factor))
-        : Scale == Scale.Amount && level > 0 ? level * factor
+        : Scale is Scale.Amount or Scale.Figure && level > 0 ? level * factor
         : double.NaN;
 
     /// <summary>How many times the amplitude of one level is that of another.</summary>
