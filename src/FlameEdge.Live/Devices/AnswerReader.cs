@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.History;
 using FlameEdge.Live.People;
@@ -51,17 +52,30 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
     }
 
     /// <summary>True for <c>undo</c>, and for a command in JSON.</summary>
-    public static bool IsCorrection(string command) => CommandText.WordsOf(command) is ["undo"] or [['{', ..], ..];
+    public static bool IsCorrection(string command) => CommandText.WordsOf(command) is ["undo", ..] or [['{', ..], ..];
 
     /// <summary>Accepts a correction. Returns null, or the reason why it is rejected.</summary>
     public string? Correct(string level, string command, string? by)
     {
         var ofClass = ClassCommand.Read(command);
-        return (ofClass, CommandText.WordsOf(command)) switch
+        var words = CommandText.WordsOf(command);
+        DateTimeOffset? meant =
+            words is ["undo", var text]
+            && DateTimeOffset.TryParseExact(
+                text,
+                "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFK",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AssumeUniversal,
+                out var time
+            )
+                ? time
+                : null;
+        return (ofClass, words) switch
         {
-            (null, not ["undo"]) => ClassCommand.Form,
+            (null, not ["undo", ..]) => ClassCommand.Form,
+            (null, [_, _, ..]) when meant is null => "write undo, or undo with the time of the answer, such as undo 2026-11-23T14:00:00Z",
             (null, _) when devices.MeantBy(level).Count == 0 => devices.Unknown(level),
-            _ => Given.TryAdd(new Correction(level, command, ofClass) { By = by })
+            _ => Given.TryAdd(new Correction(level, command, ofClass) { By = by, Meant = meant })
                 ? null
                 : "too many answers came at once; send it again in a moment",
         };

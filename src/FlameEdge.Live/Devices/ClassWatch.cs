@@ -166,12 +166,16 @@ internal sealed class ClassWatch
     public void Uncorrect() => _faults.ForEach(static fault => fault.IsCorrected = false);
 
     /// <summary>Lets the newest class of the cause go on under the name that people have given to its fault.</summary>
-    public void NameAgain(string name)
+    /// <returns>False if that changes nothing.</returns>
+    public bool NameAgain(string name)
     {
         if (OfCause is [var newest, ..] names && !names.Contains(name) && Find(newest) is { } fault)
         {
             Call(fault, name, fault.Former.Prepend(fault.Name));
+            return true;
         }
+
+        return false;
     }
 
     /// <summary>Takes back <see cref="NameAgain"/>.</summary>

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.Captions;
+using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Vibration;
@@ -49,14 +50,16 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
                 : AskForHistory(meant, HistoryRequest.OfSpectrum(meant[0].Level, mark));
         }
 
-        var note = words.Length > 1 ? new LiveNote(CommandText.RestOf(text), utc) { By = by } : null;
+        var incident = words is ["repaired", var first, ..] && Incident.IsId(first) ? first : null;
+        var written = CommandText.RestOf(text)[(incident?.Length ?? 0)..].TrimStart();
+        var note = written.Length > 0 ? new LiveNote(written, utc) { By = by } : null;
         var why = words switch
         {
             _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
-            ["acknowledge" or "repaired" or "note", ..] when CommandText.RestOf(text).Length > LiveNote.LongestText =>
+            ["acknowledge" or "repaired" or "note", ..] when written.Length > LiveNote.LongestText =>
                 $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
             ["acknowledge", ..] => Acknowledge(level, meant, note, utc),
-            ["repaired", ..] => Repair(level, meant, note, now, utc),
+            ["repaired", ..] => Repair(level, meant, incident, note, now, utc),
             ["note", ..] when note is not null => Note(level, meant, note),
             ["pause", var length] when Durations.TryParse(length, out var pause) => ForEach(meant, device =>
                 Pause(device, pause, now, utc)
@@ -141,9 +144,18 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             : Note(level, meant, note);
     }
 
-    private string? Repair(string level, List<WatchedDevice> meant, LiveNote? note, TimeSpan now, DateTimeOffset utc)
+    private string? Repair(string level, List<WatchedDevice> meant, string? incident, LiveNote? note, TimeSpan now, DateTimeOffset utc)
     {
         var broken = meant.FindAll(static device => device.Causes.Incident is { IsOpen: true });
+        if (incident is not null && broken.Count > 0)
+        {
+            broken.RemoveAll(device => device.Causes.Incident?.Id != incident);
+            if (broken.Count == 0)
+            {
+                return "that incident is closed, and another one is open; look at it first";
+            }
+        }
+
         foreach (var device in broken)
         {
             device.Journal.Repair(note);

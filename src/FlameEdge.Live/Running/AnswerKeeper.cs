@@ -75,7 +75,7 @@ internal sealed class AnswerKeeper(
             (GivenAnswer answer, _) => await KeepAsync(answer, cancellationToken),
             (_, null) => "this monitor stores no labels",
             (Correction { OfClass: { } command }, { } editors) => await editors.Classes.DoAsync(command, order.By, cancellationToken),
-            (_, { } editors) => await editors.Undo.UndoAsync(order.Level, order.By, cancellationToken),
+            (_, { } editors) => await editors.Undo.UndoAsync(order.Level, (order as Correction)?.Meant, order.By, cancellationToken),
         };
     }
 

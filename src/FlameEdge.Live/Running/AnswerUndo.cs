@@ -27,9 +27,15 @@ internal sealed class AnswerUndo(DatasetMonitor monitor, IWindowHistory history,
     }
 
     /// <summary>Takes back the last answer. Returns null, or the reason why the command is rejected.</summary>
-    public async Task<string?> UndoAsync(string level, string? by, CancellationToken cancellationToken)
+    /// <param name="meant">An answer from after this second stays; null for no such limit.</param>
+    public async Task<string?> UndoAsync(string level, DateTimeOffset? meant, string? by, CancellationToken cancellationToken)
     {
         var found = await answers.FindAsync(level, cancellationToken);
+        if (found.Exists(last => last.Replaced is not null && last.ReceivedAt.ToUnixTimeSeconds() > meant?.ToUnixTimeSeconds()))
+        {
+            return "a newer answer has come, and only the last one can be taken back; look at it first";
+        }
+
         foreach (var last in found)
         {
             if (last.Replaced is { } before)

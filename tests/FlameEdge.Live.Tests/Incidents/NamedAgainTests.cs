@@ -159,6 +159,91 @@ public sealed class NamedAgainTests
         Assert.Equal(("Anna", taken, "Ben"), (State.AcknowledgedBy, State.Acknowledged, State.Note?.By));
     }
 
+    [Fact]
+    public async Task An_earlier_fault_of_a_continued_incident_keeps_its_name()
+    {
+        await MarkAndAlarmAsync();
+        await AnswerAsync("bearing");
+        var incident = Alarm.IncidentId;
+        await PlayAsync(20, Healthy);
+        Assert.Equal("closed", State.Incident?.State);
+        await PlayAsync(8, Faulty + 1);
+        Assert.Equal(incident, Alarm.IncidentId);
+
+        await AnswerAsync("imbalance");
+
+        Assert.Equal([("bearing", Faulty), ("imbalance", Faulty + 1)], (await LabelsAsync()).Where(static one => one.Class != "ok"));
+    }
+
+    [Fact]
+    public async Task A_label_for_a_part_of_an_alarm_renames_neither_its_cause_nor_its_incident()
+    {
+        await MarkAndAlarmAsync();
+        await PlayAsync(6, Faulty);
+
+        await MarkAsync("knock", _played.Time.GetUtcNow() - (2 * s_step));
+        await PlayAsync(70, Faulty);
+
+        Assert.Contains(("knock", Faulty), await LabelsAsync());
+        Assert.Equal(("bearing", "bearing"), (State.Incident?.Headline, Assert.Single(Assert.Single(State.Causes!).Classes!)));
+    }
+
+    [Theory]
+    [InlineData("imbalance", "imbalance", false)]
+    [InlineData("imbalance", "imbalance", true)]
+    [InlineData("imbalance", "bearing", true)]
+    [InlineData("bearing", "bearing", false)]
+    public async Task Undo_of_a_second_answer_leaves_the_name_of_the_first(string first, string second, bool isKilled)
+    {
+        await MarkAndAlarmAsync();
+        await AnswerAsync(first);
+        await AnswerAsync(second);
+        if (isKilled)
+        {
+            await StartAsync();
+            await PlayAsync(1, Faulty);
+        }
+
+        await CommandAsync("undo");
+
+        Assert.Equal([(first, Faulty), ("ok", Healthy)], await LabelsAsync());
+        Assert.Equal((first, first), (State.Incident?.Fault, Assert.Single(Assert.Single(State.Causes!).Classes!)));
+    }
+
+    [Fact]
+    public async Task Undo_with_a_time_spares_a_newer_answer()
+    {
+        await MarkAndAlarmAsync();
+        var seen = State.Answer!.Time;
+        await AnswerAsync("imbalance");
+        await CommandAsync($"undo {State.Answer!.Time.UtcDateTime:s}.000Z");
+        Assert.True(State.Answer!.Undone);
+        await AnswerAsync("imbalance");
+
+        Assert.Null(_played.Monitor.Requests.Command("a", $"undo {seen.UtcDateTime:s}Z"));
+        await PlayAsync(1, Faulty);
+
+        Assert.Contains("a newer answer has come", Assert.Single(_played.Refused), StringComparison.Ordinal);
+        Assert.Equal("imbalance", State.Incident?.Fault);
+        Assert.StartsWith("write undo", _played.Monitor.Requests.Command("a", "undo that"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Repaired_with_an_id_closes_only_that_incident()
+    {
+        await MarkAndAlarmAsync();
+        var first = Alarm.IncidentId;
+        await CommandAsync($"repaired {first} new seal");
+        Assert.Equal(("closed", "new seal"), (State.Incident?.State, State.Note?.Text));
+        await PlayAsync(8, Faulty);
+
+        var refusal = _played.Monitor.Requests.Command("a", $"repaired {first}");
+
+        Assert.StartsWith("that incident is closed", refusal, StringComparison.Ordinal);
+        await CommandAsync("repaired i2 was loose");
+        Assert.Equal(("closed", "i2 was loose"), (State.Incident?.State, State.Note?.Text));
+    }
+
     private async Task StartAsync()
     {
         await _played.RestartAsync();

@@ -150,14 +150,11 @@ internal sealed class AlarmSources
             Alarm.End(CauseKind.Behaviour, end);
         }
 
-        if (answer is { IsUsual: false, Class: { } fault } && Incident.Life.Open?.Since <= answer.To)
+        Incident.Life.ForgetNaming();
+        if (answer is { IsUsual: false, Class: { } fault } && NamesFault(answer))
         {
-            if (isOfClass && !_isMedia)
-            {
-                _classes.NameAgain(fault);
-            }
-
-            if (Alarm.Name(fault, utc))
+            var isRenamed = isOfClass && !_isMedia && _classes.NameAgain(fault);
+            if (Alarm.Name(fault, isRenamed, utc))
             {
                 _journal.AcknowledgedBy = _journal.Signer();
             }
@@ -175,7 +172,7 @@ internal sealed class AlarmSources
             _ when _isMedia => null,
             { IsOfClass: true } when period == Periods.Present && AlarmClass is { } name => (
                 name,
-                Incident.Life.Open?.Since ?? period.From
+                Alarm[CauseKind.Class]?.Time ?? period.From
             ),
             { Class: { } last } when _classes.NameOf(last) is { } name => (name, period.From),
 
@@ -193,10 +190,14 @@ internal sealed class AlarmSources
     {
         Acceptance.Undo(answer);
         FalseAlarms.Undo(answer);
-        if (answer.Class is { } fault && Incident.Life.Named.Contains(fault))
+        if (answer.Class is { } fault && Incident.Life.Memory?.Naming is { } naming)
         {
-            _classes.Unname(fault);
-            Alarm.Unname(fault);
+            if (naming.IsRenamed)
+            {
+                _classes.Unname(fault);
+            }
+
+            Alarm.Unname();
         }
     }
 
@@ -242,6 +243,16 @@ internal sealed class AlarmSources
             AlarmClass = AlarmClass,
             IsJudged = Periods.Present is not null && Acceptance.Series is { IsFault: true },
         };
+
+    // Another class for a part of a class alarm's time labels only that part.
+    private bool NamesFault(GivenAnswer answer) =>
+        Incident.Life.Open?.Since <= answer.To
+        && (
+            _isMedia
+            || Alarm[CauseKind.Class] is not { Time: var start }
+            || _classes.OfCause.Contains(answer.Class)
+            || (start <= answer.To && (answer.IsAboutClass || answer.From <= start))
+        );
 
     private void UpdatePeriods(DateTimeOffset utc, AnswerTargets targets) =>
         Periods.Update(AlarmClass, utc, _ => targets.WindowTimeAt(utc - _raiseAfter));

@@ -170,18 +170,19 @@ internal sealed class DeviceAlarm
     }
 
     /// <summary>Gives the open incident the name of its fault. Returns true if that has acknowledged it, because nobody had.</summary>
-    public bool Name(string fault, DateTimeOffset utc)
+    /// <param name="isRenamed">True if the cause of a class has taken this name.</param>
+    public bool Name(string fault, bool isRenamed, DateTimeOffset utc)
     {
         var taken = OfIncident?.Acknowledged;
-        _incident.Life.Name(fault, taken ?? utc);
+        _incident.Life.Name(fault, isRenamed, taken ?? utc);
         AcknowledgeAll(taken ?? utc);
         return taken is null;
     }
 
     /// <summary>Takes back the name, but not the acknowledgement.</summary>
-    public void Unname(string fault)
+    public void Unname()
     {
-        _incident.Life.Unname(fault);
+        _incident.Life.Unname();
         Join(isChanged: false);
     }
 

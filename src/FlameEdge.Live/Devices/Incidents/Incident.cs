@@ -37,12 +37,25 @@ internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemo
     private IEnumerable<string> Faults =>
         Memory?.Named?.Select(terms.NameOf).OfType<string>().Where(name => terms.Classes is not [var healthy, ..] || name != healthy) ?? [];
 
+    /// <summary>True if a word has the form of an incident's id, which holds the seconds since 1970.</summary>
+    public static bool IsId(string word) => word is ['i', .. { Length: >= 9 } seconds] && seconds.All(char.IsAsciiDigit);
+
     /// <summary>Records that a person has named the fault.</summary>
-    public void Name(string fault, DateTimeOffset utc) =>
-        Memory = Memory is null ? null : Memory with { Named = [.. Named.Prepend(fault).Distinct().Take(MaxNamed)], NamedAt = utc };
+    public void Name(string fault, bool isRenamed, DateTimeOffset utc) =>
+        Memory = Memory is null
+            ? null
+            : Memory with
+            {
+                Named = [.. Named.Prepend(fault).Distinct().Take(MaxNamed)],
+                NamedAt = utc,
+                Naming = new([.. Named], isRenamed),
+            };
 
     /// <summary>Takes back <see cref="Name"/>.</summary>
-    public void Unname(string fault) => Memory = Memory is null ? null : Memory with { Named = [.. Named.Where(name => name != fault)] };
+    public void Unname() => Memory = Memory is { Naming.Before: var before } ? Memory with { Named = [.. before], Naming = null } : Memory;
+
+    /// <summary>Call it for each answer, because only the last one can be taken back.</summary>
+    public void ForgetNaming() => Memory = Memory is { Naming: not null } ? Memory with { Naming = null } : Memory;
 
     /// <summary>Forgets an incident that closed an hour ago. Returns true if it did.</summary>
     public bool TryExpire(DateTimeOffset utc)

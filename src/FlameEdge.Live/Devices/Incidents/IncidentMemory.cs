@@ -16,4 +16,12 @@ internal sealed record IncidentMemory(LiveIncident Shown, string[] Kinds)
 
     /// <summary>True once it has rested.</summary>
     public bool HasRested { get; init; }
+
+    /// <summary>What the device's last answer has changed; null if it has named no fault.</summary>
+    public FaultNaming? Naming { get; init; }
 }
+
+/// <summary>What <c>undo</c> needs to take back the name of a fault.</summary>
+/// <param name="Before">The names that the incident had before the answer.</param>
+/// <param name="IsRenamed">True if the answer has also renamed the cause of a class.</param>
+internal sealed record FaultNaming(string[] Before, bool IsRenamed);
