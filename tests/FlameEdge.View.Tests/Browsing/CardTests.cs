@@ -82,6 +82,7 @@ public class CardTests(Chromium chromium)
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.UntilTextAsync("#overview-view .counts", "6 machines · 4 silent");
         await tab.UntilTextAsync("#overview-view h2", "1 open incident");
+        await tab.UntilTextAsync(".places header p", "6 machines, 1 incident");
 
         await tab.PressUntilTakenAsync(() => tab.PressAsync("Pause 8 hours"));
 
@@ -117,6 +118,56 @@ public class CardTests(Chromium chromium)
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
         Assert.Equal("note new seal", await posted);
+    }
+
+    [Fact]
+    public async Task An_agent_that_is_back_is_asked_for_the_chart_and_its_old_alarm_is_no_news()
+    {
+        await using var fleet = await StartAsync();
+        await using var tab = await chromium.OpenAsync(fleet.Address);
+
+        var seen = await tab.Page.EvaluateFunctionAsync<string>(
+            """
+            async () => {
+              const [{ Fleet }, { Glance }] = await Promise.all(["devices/fleet.js", "device/glance.js"].map(path => import(new URL(path, location))));
+              const [fleet, glance, news] = [new Fleet(), new Glance(), []];
+              let asked = 0;
+              window.fetch = path => (asked += `${path}`.includes("api/history"), new Promise(() => {}));
+              for (const [condition, time] of [["alarm", "1"], ["lost", "1"], ["alarm", "1"], ["lost", "1"], ["alarm", "2"]]) {
+                const row = { id: "a/b/c", name: "c", condition, alarm: { time }, values: [] };
+                news.push(fleet.take([row]).length);
+                glance.update(row, 0, null);
+              }
+
+              return `${news} ${asked}`;
+            }
+            """
+        );
+
+        Assert.Equal("0,0,0,0,1 3", seen);
+    }
+
+    [Fact]
+    public async Task Set_asks_before_it_erases_the_name_that_one_machine_has_for_a_field()
+    {
+        await using var fleet = await StartAsync();
+        await using var tab = await chromium.OpenAsync(fleet.Address);
+
+        var reach = await tab.Page.EvaluateFunctionAsync<string>(
+            """
+            async () => {
+              const { captionForm } = await import(new URL("fields/caption.js", location));
+              const rows = [{ id: "a/b/c", name: "Mill", shown: { t1: { name: "Oil" } } }, { id: "a/b/d", name: "Saw" }];
+              let action;
+              const form = captionForm("b", { name: "t1" }, { press: pressed => action = pressed }, null, () => rows);
+              form.querySelector("input").value = "Heat";
+              form.dispatchEvent(new Event("submit"));
+              return action.reach;
+            }
+            """
+        );
+
+        Assert.Equal("It erases the name that a command has given to it at Mill.", reach);
     }
 
     private static async Task BreakAsync(MqttSession agent, string id, LiveState state)

@@ -95,6 +95,7 @@ public sealed class ShiftTests(Chromium chromium) : IDisposable
         Assert.Equal("null", await tab.ReadAsync("document.querySelector('[aria-label=\"Add ts\"]')"));
         await tab.Page.TypeAsync(Name, "Vibration");
         await tab.Page.ClickAsync("[aria-label='Leave out coolant_bar']");
+        Assert.Equal("Leave out coolant_bar?", await tab.ConfirmAsync());
         await tab.UntilTextAsync("#fields-view > .report", "cnc: coolant_bar is left out.");
 
         await tab.Page.FocusAsync(Name);

@@ -64,7 +64,7 @@ export class Actions {
       return;
     }
 
-    if (awaited.text === "undo" && kept?.undone && JSON.stringify(kept) !== awaited.before) {
+    if (awaited.kind === "command" && awaited.text.startsWith("undo ") && kept?.undone && JSON.stringify(kept) !== awaited.before) {
       this.tell(`Taken back: ${kept.class}.`, false);
       return;
     }

@@ -32,12 +32,13 @@ export class Glance {
 
   /** @param start When the incident began, in milliseconds. */
   update(row, start, fleet) {
+    const isBack = this.row?.condition === "lost";
     this.row = row;
     this.#start = start > 0 ? start : Date.now();
     this.#fleet = fleet;
     this.element.hidden = Boolean(row.isGroup) || row.condition === "lost";
     if (!this.element.hidden) {
-      this.#draw();
+      this.#draw(isBack);
     }
   }
 
@@ -46,9 +47,9 @@ export class Glance {
     this.#beside.close();
   }
 
-  #draw() {
+  #draw(isStale = false) {
     const hours = this.#hours();
-    if (!this.#history.isOf(hours)) {
+    if (isStale || !this.#history.isOf(hours)) {
       this.#history.read(hours); // This draws again.
       return;
     }

@@ -63,7 +63,11 @@ export class Corrections {
 }
 
 // The agent keeps only the last answer of a device, and its state names that only until a restart.
+// The time makes it refuse if an answer has come that the page has not shown.
 function undo(row) {
   const last = row.answer && !row.answer.undone ? `the answer ${row.answer.class}` : "the last answer";
-  return order(row, "Take back", "undo", { target: `${last} about ${nameOf(row)}`, reach: null, wayBack: null });
+  const seen = [row, ...row.isGroup ? row.machines() : []].map(one => Date.parse(one.answer?.time ?? one.time) || 0);
+  return order(row, "Take back", `undo ${new Date(Math.max(...seen)).toISOString()}`, {
+    target: `${last} about ${nameOf(row)}`, reach: null, wayBack: null, done: "Sent: undo.",
+  });
 }

@@ -7,6 +7,7 @@ const isAll = row => row.id.endsWith("/all");
 export class Fleet {
   #rows = new Map();
   #classes = new Map();
+  #alarmTimes = new Map();
   #hasStarted = false;
   #isWhole = false;
 
@@ -47,8 +48,14 @@ export class Fleet {
 
     const alarmed = [];
     for (const row of rows) {
-      if (row.condition === "alarm" && !row.covered && earlier.get(row.id)?.condition !== "alarm") {
+      // An agent that is back reports the alarms again that it had before.
+      const isKnown = row.acknowledged || (row.alarm && row.alarm.time === this.#alarmTimes.get(row.id));
+      if (row.condition === "alarm" && !row.covered && !isKnown && earlier.get(row.id)?.condition !== "alarm") {
         alarmed.push(row);
+      }
+
+      if (row.alarm && ["alarm", "lost"].includes(row.condition)) {
+        this.#alarmTimes.set(row.id, row.alarm.time);
       }
 
       if (row.condition === "gone") {
@@ -58,6 +65,7 @@ export class Fleet {
       }
     }
 
+    this.#alarmTimes.forEach((_, id) => this.#rows.has(id) || this.#alarmTimes.delete(id));
     this.#findGroups();
     const isFirst = !this.#hasStarted;
     this.#hasStarted = true;

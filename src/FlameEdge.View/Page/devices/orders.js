@@ -43,7 +43,9 @@ export function acknowledge(row, label, input) {
 
 /** Closes the incident, with the note of a field. */
 export const repair = (row, input) =>
-  withNote(row, "Repaired", "repaired", input, { effect: "Closes the incident.", wayBack: "A fault that is still there opens a new one." });
+  withNote(row, "Repaired", `repaired ${row.incident?.id ?? ""}`.trim(), input, {
+    effect: "Closes the incident.", wayBack: "A fault that is still there opens a new one.", done: "Sent: repaired.",
+  });
 
 /** Pauses a device, or all devices of a group. */
 export const pause = (row, label, length) =>
@@ -79,7 +81,8 @@ const coveredBy = row => row.isGroup ? row.machines().filter(one => one.covered)
 const withNote = (row, label, word, input, more) =>
   order(row, label, `${word} ${input.value.trim()}`.trim(), { typed: [input], done: `Sent: ${word}.`, ...more });
 
-function namesOf(rows) {
+/** The first few names of some machines. */
+export function namesOf(rows) {
   const names = rows.slice(0, mostNamed).map(nameOf).join(", ");
   return rows.length === 1 ? names : `${several(rows.length, "machine")}: ${names}${rows.length > mostNamed ? " and others" : ""}`;
 }

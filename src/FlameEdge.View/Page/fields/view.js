@@ -1,4 +1,4 @@
-import { Actions, harmless } from "../base/actions.js";
+import { Actions } from "../base/actions.js";
 import { element } from "../base/dom.js";
 import { fields } from "../base/requests.js";
 import { captionForm } from "./caption.js";
@@ -67,7 +67,10 @@ export class FieldsView {
     const label = isOut ? "Add" : "Leave out";
     const send = () => this.#send({ dataset, field: name, isWatched: isOut });
     const done = `${dataset}: ${name} is ${isOut ? "watched" : "left out"}.`;
-    const button = this.#actions.button({ label, wayBack: harmless, send, done });
+    const reach = isOut ? `All devices of ${dataset} learn again what is usual, and open questions close.`
+      : `No device of ${dataset} is checked for it any more, and open questions close.`;
+    const wayBack = isOut ? "You can leave it out again." : "You can add it again, but then all devices learn again what is usual.";
+    const button = this.#actions.button({ label, target: name, reach, wayBack, send, done });
     button.setAttribute("aria-label", `${label} ${name}`);
     this.#buttons.set(`${dataset}/${name}`, button);
     return element("li", { class: isOut ? "field out" : "field" },

@@ -13,6 +13,7 @@ export class Places {
   #sections = new Map();
   #tiles = new Map();
   #rows = [];
+  #shared = [];
   #most = step;
   #week = new Week(() => this.#draw());
   #list = element("div");
@@ -29,6 +30,7 @@ export class Places {
   /** @param rows The machines to show. @param all All devices, also those that Find has left out. */
   show(rows, all) {
     this.#rows = rows;
+    this.#shared = all.filter(row => row.isGroup && needsCard(row)).map(concernedBy);
     this.#week.follow(all);
     this.#draw();
   }
@@ -74,12 +76,19 @@ export class Places {
 
   #sectionOf(place, places, rows, tiles) {
     const section = this.#sections.get(place) ?? newSection();
-    const open = rows.filter(needsCard).length;
+    const open = rows.filter(needsCard).length + this.#shared.filter(ids => rows.some(row => ids.has(row.id))).length;
     write(section.title, place || (places > 1 ? "Without a place" : "Machines"));
     write(section.counts, `${several(rows.length, "machine")}${open > 0 ? `, ${several(open, "incident")}` : ""}`);
     arrange(section.list, tiles);
     return section;
   }
+}
+
+// The ids of the machines that a group's card stands for. An alarm of the dataset as a whole concerns all.
+function concernedBy(group) {
+  const machines = group.machines();
+  const covered = machines.filter(row => row.covered);
+  return new Set((covered.length > 0 ? covered : machines).map(row => row.id));
 }
 
 // Machines without a place come last.
