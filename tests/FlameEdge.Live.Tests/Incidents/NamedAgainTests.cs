@@ -162,7 +162,11 @@ public sealed class NamedAgainTests
     [Fact]
     public async Task An_earlier_fault_of_a_continued_incident_keeps_its_name()
     {
-        await MarkAndAlarmAsync();
+        _played.Dataset.Classes = ["ok", "bearing"];
+        _site.Fault = "bearing";
+        await StartAsync();
+        await PlayAsync(20, Healthy);
+        await PlayAsync(8, Faulty);
         await AnswerAsync("bearing");
         var incident = Alarm.IncidentId;
         await PlayAsync(20, Healthy);
