@@ -129,7 +129,8 @@ public class CardTests(Chromium chromium)
         var seen = await tab.Page.EvaluateFunctionAsync<string>(
             """
             async () => {
-              const [{ Fleet }, { Glance }] = await Promise.all(["devices/fleet.js", "device/glance.js"].map(path => import(new URL(path, location))));
+              const { Fleet } = await import(new URL("devices/fleet.js", location));
+              const { Glance } = await import(new URL("device/glance.js", location));
               const [fleet, glance, news] = [new Fleet(), new Glance(), []];
               let asked = 0;
               window.fetch = path => (asked += `${path}`.includes("api/history"), new Promise(() => {}));
