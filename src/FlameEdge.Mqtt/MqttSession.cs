@@ -407,6 +407,14 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
             IsConnected = () => IsConnected,
         };
         _tasks.Add(review.RunAsync);
+        var silence = new SilenceCheck(
+            _router.Facts,
+            Topics,
+            (filters, received, wait, token) => Short.ListenAsync("check", filters, received, wait, token),
+            Board.Read,
+            _time
+        );
+        _tasks.Add(silence.RunAsync);
         return review;
     }
 

@@ -27,6 +27,12 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
     /// <summary>Wakes when a sender is back that was in doubt or lost.</summary>
     public Wakeup Returned { get; } = new();
 
+    /// <summary>Wakes when a sender's heartbeat comes from the broker's store for the first time on a connection.</summary>
+    public Wakeup Stored { get; } = new();
+
+    /// <summary>The number of the tool's present connection.</summary>
+    public int Connection => Volatile.Read(ref _connection);
+
     /// <summary>Puts everything in doubt. Call it before a new connection subscribes.</summary>
     /// <param name="wasAwayLong">True if a running broker has certainly noticed the end of the former connection.</param>
     public void Begin(int connection, bool wasAwayLong)
@@ -107,6 +113,43 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
         }
     }
 
+    /// <summary>The members of the fleet that this connection knows only from the broker's store.</summary>
+    public List<AgentId> Unheard()
+    {
+        lock (_gate)
+        {
+            return [.. _senders.Where(sender => IsUnheard(sender.Value)).Select(static sender => sender.Key)];
+        }
+    }
+
+    /// <summary>Confirms the stored heartbeat of an agent whose metrics have come.</summary>
+    public void TakeMetrics(AgentId name)
+    {
+        lock (_gate)
+        {
+            if (_senders.GetValueOrDefault(name) is { } sender && IsUnheard(sender) && Hear(sender))
+            {
+                Show(name, sender.Sign, isInDoubt: false);
+            }
+        }
+    }
+
+    /// <summary>Reports these senders as unknown, unless they have spoken or the tool has connected again meanwhile.</summary>
+    public void Suspect(IEnumerable<AgentId> names, int connection)
+    {
+        lock (_gate)
+        {
+            foreach (var name in names)
+            {
+                if (connection == _connection && _senders.GetValueOrDefault(name) is { IsStale: false } sender && IsUnheard(sender))
+                {
+                    sender.IsStale = true;
+                    Show(name, sender.Sign, isInDoubt: true);
+                }
+            }
+        }
+    }
+
     /// <summary>Reports each sender without a heartbeat as lost. Its last messages stay. Those that others have not repeated go.</summary>
     /// <param name="settled">The senders that have had the time to repeat all their messages.</param>
     public void Judge(IReadOnlySet<AgentId> settled)
@@ -144,6 +187,9 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
         };
 
     private bool IsConfirmed(Sender sender) => sender.Seen == _connection && !sender.IsStale;
+
+    // The agents of a run or at a sensors' broker post no metrics there.
+    private bool IsUnheard(Sender sender) => sender.Seen == _connection && sender.Spoke != _connection && sender.Sign.Run is null;
 
     private void TakeOther(ReceivedTopic topic, MqttApplicationMessage message)
     {
@@ -192,9 +238,14 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
         }
 
         sender.Restarted = sign.Session == sender.Sign.Session ? sender.Restarted : _connection;
+        if (message.Retain && sender.Seen != _connection)
+        {
+            Stored.Send();
+        }
+
         if (!message.Retain || sign != sender.Sign)
         {
-            Hear(sender);
+            Hear(sender, isLive: !message.Retain);
         }
 
         sender.Sign = sign;
@@ -226,10 +277,11 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
     }
 
     // The sender itself has sent something. Returns true if it was not confirmed before.
-    private bool Hear(Sender sender)
+    private bool Hear(Sender sender, bool isLive = true)
     {
         var isNews = !IsConfirmed(sender);
         sender.Heard = _connection;
+        sender.Spoke = isLive ? _connection : sender.Spoke;
         sender.IsStale = false;
         See(sender);
         if (isNews)
@@ -265,10 +317,13 @@ internal sealed class HeldFacts(AgentId self, string session, Action<ReceivedTop
         /// <summary>When it last sent something new.</summary>
         public int Heard { get; set; }
 
+        /// <summary>When a message of it last came that was not from the broker's store.</summary>
+        public int Spoke { get; set; }
+
         /// <summary>When it last came with another session.</summary>
         public int Restarted { get; set; }
 
-        /// <summary>True if its heartbeat is from before a crash of the broker.</summary>
+        /// <summary>True if its heartbeat is from before a crash of the broker, or it has stayed silent.</summary>
         public bool IsStale { get; set; }
 
         /// <summary>True if it was reported as lost without a last will.</summary>

@@ -9,7 +9,7 @@ internal enum SenderState
     /// <summary>It is connected, or its alive message was deleted.</summary>
     Online,
 
-    /// <summary>It has not reported since this program's reconnect.</summary>
+    /// <summary>It has not reported since this program last connected.</summary>
     Unknown,
 
     /// <summary>Its connection has ended.</summary>
@@ -20,7 +20,7 @@ internal enum SenderState
 internal static class SenderStates
 {
     /// <summary>The words for <see cref="SenderState.Unknown"/>, after the sender's name.</summary>
-    public const string IsUnknown = "has not reported since the connection returned";
+    public const string IsUnknown = "has not reported since the connection to the broker began";
 
     public static SenderState Of(Bulletin? alive) =>
         alive is null ? SenderState.Online
