@@ -329,7 +329,7 @@ public sealed class TelemetrySettings
     /// <summary>The field with the name of a class; null if there is none.</summary>
     internal string? ClassField => LearnsNumbers ? null : Label.Field;
 
-    /// <summary>The fields whose numbers are read: first those for features, then those that only labels, rules and the monitor need.</summary>
+    /// <summary>The fields whose numbers are read: first those for features, then those for labels, rules and the monitor.</summary>
     internal IEnumerable<string> NumberFields =>
         WatchedFields
             .Concat(Label.Rules.Select(static rule => rule.Field))

@@ -297,7 +297,7 @@ internal sealed class UsualWatch
         Names.Contains(reason.Value) && (reason.Check == RiseRule.Name || ChecksOf(reason).Any(_detector.Rule.IsReady));
 
     /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
-    /// <remarks>At another operating point this is true as well. <see cref="WindowComparer.IsLike"/> then keeps the alarm from ending.</remarks>
+    /// <remarks>Also at a point that they do not see. The alarm then rests, by <see cref="WindowComparer.IsLike"/>.</remarks>
     public bool HasChecked(LiveReason? reason) =>
         _isJudged
         && !_alarms.IsSuspended

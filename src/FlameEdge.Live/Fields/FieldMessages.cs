@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Fields;
 /// <param name="IsWatched">True to add the field, false to leave it out.</param>
 internal sealed record FieldRequest(string? Dataset = null, string? Field = null, bool IsWatched = false, Guid Id = default)
 {
-    /// <summary>The new name and unit of the field, in place of adding it or leaving it out. An empty text removes one; null keeps it.</summary>
+    /// <summary>The field's new name and unit, in place of adding it or leaving it out. An empty text removes one; null keeps it.</summary>
     public LiveField? Shown { get; init; }
 }
 

@@ -8,7 +8,7 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>The retained messages that a tool's readers hold, and which of them have come again since the last reconnect. Thread-safe.</summary>
+/// <summary>The retained messages that a tool's readers hold, and which have come again since a reconnect. Thread-safe.</summary>
 /// <param name="self">The tool's name.</param>
 /// <param name="session">The session in the tool's own heartbeat.</param>
 /// <param name="show">Passes a message to the readers. Its last argument is true for a heartbeat that may be out of date.</param>

@@ -9,7 +9,9 @@ const labelled = (text, input) => element("label", {}, element("span", {}, text)
 /** The orders of the outer and the inner race, if the outer one stands still. Null for sizes that no bearing has. */
 export function ordersOf(balls, ball, pitch, degrees) {
   const share = ball / pitch * Math.cos(degrees * Math.PI / 180);
-  return balls >= 3 && ball > 0 && ball < pitch && share > 0 ? [1 - share, 1 + share].map(part => Number((balls / 2 * part).toFixed(3))) : null;
+  return balls >= 3 && ball > 0 && ball < pitch && share > 0
+    ? [1 - share, 1 + share].map(part => Number((balls / 2 * part).toFixed(3)))
+    : null;
 }
 
 /** Lets people enter the speed of a device, and the orders of its bearing or the geometry from which they follow. */
@@ -53,7 +55,8 @@ export class Bearing {
   #compute() {
     const orders = ordersOf(...this.#geometry.map(input => input.valueAsNumber));
     orders?.forEach((order, at) => this.#orders[at].value = order);
-    const wanted = "Enter at least 3 balls, and both diameters in one unit. The pitch diameter is that of the circle through the balls' centres.";
+    const wanted = "Enter at least 3 balls, and both diameters in one unit. "
+      + "The pitch diameter is that of the circle through the balls' centres.";
     this.#actions.tell(orders ? "Computed. Press Set orders to use them." : wanted, !orders);
   }
 

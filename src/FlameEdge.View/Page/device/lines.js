@@ -10,7 +10,8 @@ export const timesOf = answer => [...answer?.windows.keys() ?? []].sort((one, ot
 
 /** The `label` and the `unit` of a signal. A device's state has only those of the few values that it shows. */
 export function captionOf(row, answer, name) {
-  const newer = Object.entries(row.shown ?? {}).map(([field, one]) => [field, { ...one, values: answer?.shown?.[field]?.values ?? one.values }]);
+  const newer = Object.entries(row.shown ?? {})
+    .map(([field, one]) => [field, { ...one, values: answer?.shown?.[field]?.values ?? one.values }]);
   return captioned({ shown: { ...answer?.shown, ...Object.fromEntries(newer) } }, { name });
 }
 

@@ -43,7 +43,8 @@ export function envelopePlot(axis) {
   const marks = races.flatMap(race => harmonics.map(times => ({ race, at: times * axis[race] * axis.rpm / 60 / axis.envelopeHz * size })))
     .filter(({ at }) => at <= size).map(({ race, at }) => drawing("path", { class: race, d: `M${at},0V${size}` }));
   const keys = races.map(race => [race, `${race} race, ${digits(axis[race] * axis.rpm / 60)} Hz`]);
-  return plot(`Envelope of ${axis.field}, in times the floor`, keys, axis.envelopeHz, 0, high, [...marks, curve(points, heightOf(0, high))]);
+  const title = `Envelope of ${axis.field}, in times the floor`;
+  return plot(title, keys, axis.envelopeHz, 0, high, [...marks, curve(points, heightOf(0, high))]);
 }
 
 const heightOf = (low, high) => value => Math.round(size * Math.min(1, (high - value) / (high - low)));

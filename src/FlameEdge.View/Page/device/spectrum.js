@@ -84,6 +84,8 @@ export class Spectrum {
 
 function findingOf({ time, rpm, outer, race }) {
   const lacking = [rpm > 0 ? "" : "the speed", outer > 0 ? "" : "the bearing's orders"].filter(Boolean).join(" and ");
-  const finding = lacking ? `To name a damaged race, the agent needs ${lacking}.` : `The envelope has the lines of ${race ? `the ${race}` : "neither"} race.`;
+  const finding = lacking
+    ? `To name a damaged race, the agent needs ${lacking}.`
+    : `The envelope has the lines of ${race ? `the ${race}` : "neither"} race.`;
   return `${clock(time)}${rpm > 0 ? `, at ${digits(rpm)} rpm` : ""}. ${finding}`;
 }

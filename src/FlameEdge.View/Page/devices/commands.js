@@ -35,7 +35,8 @@ export class Commands {
 
   element = element("div", { class: "commands" }, this.#whom, element("div", { class: "forms" },
     this.#noting,
-    this.#form("pausing", row => pause(row, "Pause", this.#length.valueAsNumber + this.#unit.value), this.#length, this.#unit, submit("Pause")),
+    this.#form("pausing", row => pause(row, "Pause", this.#length.valueAsNumber + this.#unit.value),
+      this.#length, this.#unit, submit("Pause")),
     this.#form("limiting", row => this.#limit(row), this.#field, this.#fields, this.#side, this.#bound, submit("Set limit")),
     this.#naming, this.#placing), this.#buttons);
 

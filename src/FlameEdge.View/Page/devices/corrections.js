@@ -25,7 +25,8 @@ export class Corrections {
     this.actions = actions;
     this.#undo.addEventListener("click", () => actions.press(undo(this.#row)));
     this.#remove.addEventListener("click", () =>
-      this.#change("Remove", { remove: this.#class.value }, { target: `the class ${this.#class.value} with all its labels`, wayBack: null }));
+      this.#change("Remove", { remove: this.#class.value },
+        { target: `the class ${this.#class.value} with all its labels`, wayBack: null }));
     this.#form.addEventListener("submit", event => {
       event.preventDefault();
       this.#rename(this.#class.value, this.#name.value.trim());

@@ -49,7 +49,8 @@ export const repair = (row, input) =>
 
 /** Pauses a device, or all devices of a group. */
 export const pause = (row, label, length) =>
-  order(row, label, `pause ${length}`, { verb: "Pause", effect: "No alarms and no learning in this time.", wayBack: "Resume ends the pause." });
+  order(row, label, `pause ${length}`,
+    { verb: "Pause", effect: "No alarms and no learning in this time.", wayBack: "Resume ends the pause." });
 
 /** Pauses the machines of an alarm. An alarm of the dataset as a whole has none of its own, and pauses all. */
 export function pauseAlarmed(row, label, length) {

@@ -9,7 +9,8 @@ import { showJob } from "./submission.js";
 const mostDatasets = 20;
 
 // A device also shows classes with the model of a deleted job.
-const usesOtherModel = ({ agent, class: shown, classLists }) => shown && classLists.some(list => list.agent === agent && list.hasOtherModel);
+const usesOtherModel = ({ agent, class: shown, classLists }) =>
+  shown && classLists.some(list => list.agent === agent && list.hasOtherModel);
 
 /** The button "Learn together" for each dataset without a job. */
 export class Together {

@@ -71,7 +71,10 @@ export class JobView {
   }
 
   #build() {
-    Object.assign(this, { row: null, wasThere: false, isNew: false, problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(), workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events() });
+    Object.assign(this, {
+      row: null, wasThere: false, isNew: false, problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(),
+      workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events(),
+    });
     this.knowledge = new Knowledge();
     this.result = new Result();
     this.versions = new Versions();
@@ -99,7 +102,9 @@ export class JobView {
     this.missing.hidden = !isGone;
     this.body.hidden = isGone;
     this.commands.element.hidden = isGone;
-    const { word, shape: name, tone } = isGone ? { word: this.wasThere ? "Deleted" : "Not found", shape: "stopped", tone: "quiet" } : stateOf(row);
+    const { word, shape: name, tone } = isGone
+      ? { word: this.wasThere ? "Deleted" : "Not found", shape: "stopped", tone: "quiet" }
+      : stateOf(row);
     this.element.dataset.tone = tone;
     this.shape.firstChild.setAttribute("href", `#shape-${name}`);
     write(this.state, word);

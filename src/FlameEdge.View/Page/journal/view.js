@@ -17,7 +17,9 @@ export class JournalView {
   #news = "";
   #drawn = "";
   #spans = element("fieldset", { class: "spans" }, element("legend", { class: "unseen" }, "Time"));
-  #words = element("input", { type: "search", autocomplete: "off", spellcheck: "false", placeholder: "device, place, event, person or text" });
+  #words = element("input", {
+    type: "search", autocomplete: "off", spellcheck: "false", placeholder: "device, place, event, person or text",
+  });
   #shown = element("span");
   #all = element("a", {}, "Show all devices");
   #problems = element("p", { class: "report problem", role: "status" });
