@@ -66,6 +66,9 @@ internal sealed record DeviceMemory
     /// <summary>The device's usual intervals between messages.</summary>
     public SilenceMemory? Silence { get; init; }
 
+    /// <inheritdoc cref="History.ReadingLag.Steady"/>
+    public double? ClockBehind { get; init; }
+
     /// <summary>The device's usual behaviour.</summary>
     public UsualMemory? Usual { get; init; }
 

@@ -93,7 +93,7 @@ internal sealed class WatchedDevice
             Fits = new(memory?.FitSeconds, now),
             Count = memory?.Lessons ?? 0,
         };
-        Record = new(level);
+        Record = new(level) { ClockBehind = memory?.ClockBehind };
         _since = memory?.Since ?? utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
         _shownClass = _classes.Class;
@@ -552,6 +552,7 @@ internal sealed class WatchedDevice
             SilentSeconds = IsSilent ? sight.QuietSeconds : 0,
             Sight = sight,
             Silence = habit,
+            ClockBehind = Record.ClockBehind,
             Usual = learned,
             Checks = isLast || _usual.IsSaveDue ? _usual.SaveChecks() : null,
             Lessons = Lessons.Count,

@@ -14,6 +14,9 @@ internal sealed class ChangeHistory(IStateStore state, string dataset)
     /// <summary>The changes of a device's day. Its states share them evenly, so one that flaps does not displace the others.</summary>
     public const int MaxPerDay = 288;
 
+    /// <summary>The size of a device's full days, with eight bytes for a change and a few short texts.</summary>
+    public const int BytesOfDevice = Days * ((MaxPerDay * 8) + 256);
+
     private const int FewestOfState = 24;
     private const int LongestText = 40;
     private const int SecondsOfDay = 24 * 60 * 60;

@@ -16,6 +16,13 @@ internal sealed class DeviceRecord(string level)
     private IReadOnlyDictionary<string, string>? _states;
     private long _day;
 
+    /// <inheritdoc cref="ReadingLag.Steady"/>
+    public double? ClockBehind
+    {
+        get => _lag?.Steady;
+        set => _lag = value is null ? null : new(value);
+    }
+
     /// <summary>Records a window that has just been evaluated.</summary>
     /// <param name="row">The window, with the present time.</param>
     /// <param name="now">The time on a monotonic clock.</param>
@@ -25,7 +32,7 @@ internal sealed class DeviceRecord(string level)
         if (origin.Seconds is { } seconds)
         {
             _firstArrival ??= arrival;
-            var time = (_lag ??= new()).TimeOf(seconds, arrival, out var late);
+            var time = (_lag ??= new(null)).TimeOf(seconds, arrival, out var late);
             row = time == arrival ? row : row with { Time = time };
             if (late > TimeSpan.Zero && _minutes.TryDrop(_firstArrival.Value))
             {
@@ -36,13 +43,11 @@ internal sealed class DeviceRecord(string level)
         Add(row, origin, arrival, recent, now);
     }
 
-    /// <summary>Records a window that is known to be late, unless its time is wrong.</summary>
+    /// <summary>Records a window that is known to be late.</summary>
     public void TakeLate(HistoryRow row, WindowOrigin origin, RecentWindows recent, TimeSpan now)
     {
-        if (origin.Seconds is { } seconds && (_lag ??= new()).TimeOfLate(seconds, row.Time) is { } time)
-        {
-            Add(row with { Time = time }, origin, row.Time, recent, now);
-        }
+        var time = origin.Seconds is { } seconds ? (_lag ??= new(null)).TimeOfLate(seconds, row.Time) : row.Time;
+        Add(row with { Time = time }, origin, row.Time, recent, now);
     }
 
     /// <summary>Records the summary of a picture or a clip.</summary>

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.History;
 /// <summary>Divides 64 MB among the windows, states and hourly figures of a dataset, and 64 MB more for each further 256 devices.</summary>
 /// <remarks>
 /// Alarms learn from the windows, so these come first. The hourly figures get what a week of windows leaves, and at least a third.
-/// Spreads may add a third to the whole, as base64 did up to release 0.5.0, so they never displace a stored window.
+/// Spreads and changes of states may add a third to the whole, as base64 did up to release 0.5.0, so they displace no stored window.
 /// </remarks>
 /// <param name="valueCount">The number of values in a window.</param>
 internal sealed class HistorySpace(int valueCount)
@@ -30,7 +30,8 @@ internal sealed class HistorySpace(int valueCount)
 
     /// <summary>The minutes that one spread stands for. It is more than one if the parts would be too large otherwise.</summary>
     public int MinutesOfSpread(int devices) =>
-        PartsKept(devices) * HistoryPart.BytesOf(valueCount) <= RoomOfParts(devices) + (RoomOfEach(devices) / ShareOfSpreads)
+        PartsKept(devices) * HistoryPart.BytesOf(valueCount)
+        <= RoomOfParts(devices) + (RoomOfEach(devices) / ShareOfSpreads) - ChangeHistory.BytesOfDevice
             ? 1
             : HistoryPart.Minutes / 2;
 

@@ -225,9 +225,13 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         var stored = HoursOfDay.Read(await state.ReadAsync(Collection, KeyOf(level, day), cancellationToken));
         var storedNames = (stored is null ? null : await _forms.ReadAsync(stored.Form, cancellationToken)) ?? [];
         var names = ValuePlaces.Join(fresh.Names, storedNames);
-        var older = (stored?.HoursOf(day) ?? []).Select(new ValuePlaces(storedNames, names).Pick);
-        var hours = fresh.Hours.Select(new ValuePlaces(fresh.Names, names).Pick).UnionBy(older, static one => one.Hour);
-        return new(names, [.. hours.OrderBy(static one => one.Hour)]);
+        var older = (stored?.HoursOf(day) ?? []).Select(new ValuePlaces(storedNames, names).Pick).ToList();
+        var hours = fresh.Hours.Select(new ValuePlaces(fresh.Names, names).Pick);
+
+        // Late rows change an hour's values, but not what was usual then. Only replaced windows do that.
+        var usual = older.Where(_ => _index?.Done is not null).ToDictionary(static one => one.Hour, static one => one.Usual);
+        hours = hours.Select(one => usual.TryGetValue(one.Hour, out var then) ? one with { Usual = then } : one);
+        return new(names, [.. hours.UnionBy(older, static one => one.Hour).OrderBy(static one => one.Hour)]);
     }
 
     private async ValueTask<HourIndex> IndexAsync(CancellationToken cancellationToken)

@@ -6,8 +6,7 @@ namespace FlameEdge.Live.History;
 /// <summary>The rows of a part as bytes. A window keeps its floats, and a spread takes three bytes for each value.</summary>
 /// <remarks>
 /// First comes one byte for each value: the power of two that is its step. Each row then has a head, its mode if that has changed, its
-/// window, and its spread if it has one. The least and the greatest are whole steps away from the window, rounded outwards, so they err by
-/// less than 0.8 % of the part's range. Steps are powers of two, so that rewriting a part adds no error.
+/// window, and a <see cref="PackedSpread"/> for each value if it has a spread.
 /// </remarks>
 internal static class PackedRows
 {
@@ -19,11 +18,7 @@ internal static class PackedRows
     private const int CountShift = 23;
     private const int MaxCount = 511;
 
-    private const int BytesOfSpread = 3;
-    private const int Steps = 254;
-
-    // In place of the steps down to the least: the window lacks this value, and the float is the least.
-    private const byte NotInWindow = byte.MaxValue;
+    private const int BytesOfSpread = PackedSpread.Bytes;
 
     /// <summary>The size of rows that have a spread and no mode.</summary>
     public static long BytesOf(int rows, long valueCount) =>
@@ -50,7 +45,7 @@ internal static class PackedRows
             row.Values.CopyTo(window, 0);
             for (var value = 0; value < row.Spread?.Means.Length; value++)
             {
-                Pack(row.Spread, value, Math.ScaleB(1, powers[value]), ref window[value], spread.AsSpan(value * BytesOfSpread));
+                PackedSpread.Of(row.Spread, value, powers[value], ref window[value]).Write(spread.AsSpan(value * BytesOfSpread));
             }
 
             writer.Write(MemoryMarshal.AsBytes(window.AsSpan()));
@@ -75,7 +70,7 @@ internal static class PackedRows
             var spread = withSpread && !packed.IsEmpty ? Unpack(window, packed, bytes, (int)(head >> CountShift)) : null;
             for (var at = 0; at < packed.Length; at += BytesOfSpread)
             {
-                window[at / BytesOfSpread] = packed[at] == NotInWindow ? float.NaN : window[at / BytesOfSpread];
+                window[at / BytesOfSpread] = PackedSpread.Read(packed[at..]).IsInWindow ? window[at / BytesOfSpread] : float.NaN;
             }
 
             var time = start.AddMilliseconds(head & TimeBits);
@@ -92,24 +87,11 @@ internal static class PackedRows
         {
             for (var value = 0; value < row.Spread?.Means.Length; value++)
             {
-                double middle = float.IsFinite(row.Values[value]) ? row.Values[value] : row.Spread.Lows[value];
-                reach[value] = double.MaxNumber(reach[value], Math.Max(middle - row.Spread.Lows[value], row.Spread.Highs[value] - middle));
+                reach[value] = double.MaxNumber(reach[value], PackedSpread.ReachOf(row.Spread, value, row.Values[value]));
             }
         }
 
-        return Array.ConvertAll(reach, static far =>
-            (sbyte)Math.Clamp(Math.Ceiling(Math.Log2(far / Steps)), sbyte.MinValue, sbyte.MaxValue)
-        );
-    }
-
-    private static void Pack(RowSpread spread, int value, double step, ref float middle, Span<byte> bytes)
-    {
-        var isInWindow = float.IsFinite(middle) || float.IsNaN(spread.Lows[value]);
-        middle = isInWindow ? middle : spread.Lows[value];
-        bytes[0] = isInWindow ? ByteOf(Math.Ceiling(((double)middle - spread.Lows[value]) / step)) : NotInWindow;
-        bytes[1] = ByteOf(Math.Ceiling(((double)spread.Highs[value] - middle) / step));
-        var (low, high) = EndsOf(middle, bytes, step);
-        bytes[2] = ByteOf(Math.Round(((double)spread.Means[value] - low) / ((double)high - low) * Steps));
+        return Array.ConvertAll(reach, PackedSpread.PowerOfPart);
     }
 
     private static RowSpread Unpack(float[] window, ReadOnlySpan<byte> packed, byte[] powers, int count)
@@ -117,26 +99,10 @@ internal static class PackedRows
         var spread = new RowSpread(new float[window.Length], new float[window.Length], new float[window.Length], count);
         for (var value = 0; value < window.Length; value++)
         {
-            var bytes = packed[(value * BytesOfSpread)..];
-            var (low, high) = EndsOf(window[value], bytes, Math.ScaleB(1, (sbyte)powers[value]));
-            spread.Lows[value] = low;
-            spread.Highs[value] = high;
-            spread.Means[value] = (float)(low + (((double)high - low) * bytes[2] / Steps));
+            var one = PackedSpread.Read(packed[(value * BytesOfSpread)..]);
+            (spread.Lows[value], spread.Means[value], spread.Highs[value]) = one.Around(window[value], (sbyte)powers[value]);
         }
 
         return spread;
     }
-
-    // The true ends are floats, so the floats just inside the exact steps enclose them too.
-    private static (float Low, float High) EndsOf(float middle, ReadOnlySpan<byte> bytes, double step)
-    {
-        var low = middle - (bytes[0] == NotInWindow ? 0 : bytes[0] * step);
-        var high = middle + (bytes[1] * step);
-        return (
-            (float)low < low ? MathF.BitIncrement((float)low) : (float)low,
-            (float)high > high ? MathF.BitDecrement((float)high) : (float)high
-        );
-    }
-
-    private static byte ByteOf(double steps) => steps > 0 ? (byte)Math.Min(steps, Steps) : (byte)0;
 }

@@ -37,6 +37,12 @@ public sealed class HistorySpaceTests
         Assert.Equal(daysOfWindows, space.PartsKept(devices) / 144.0, precision: 1);
     }
 
+    [Theory]
+    [InlineData(100, 1)]
+    [InlineData(102, 5)]
+    public void Spreads_leave_room_for_the_changes_of_states(int devices, int minutes) =>
+        Assert.Equal(minutes, new HistorySpace(6) { DaysStored = 401 }.MinutesOfSpread(devices));
+
     [Fact]
     public void State_without_hourly_figures_keeps_all_its_windows() =>
         // Each of 256 devices has 229 376 bytes beside its states, and a part takes 290.

@@ -111,9 +111,10 @@ public sealed class HourHistoryTests
 
         await _hours.ReopenAsync(s_start.AddDays(0.5), now, devices: 1, CancellationToken.None);
         await _windows.AddAsync([("mill", new(s_start.AddDays(0.5), [65], false) { Arrival = now })], CancellationToken.None);
-        await TurnAsync(now);
+        await _hours.TurnAsync(now, 1, () => ["mill"], _ => [new() { Lows = [60], Highs = [70] }], CancellationToken.None);
 
         var hour = Assert.Single(await ReadAsync(s_start, now, now: s_start.AddDays(30)));
+        Assert.Equal((0f, 254f), (hour.Usual.Lows[0], hour.Usual.Highs[0]));
         Assert.InRange(hour.Extremes.Lows[0], 0, 1);
         Assert.InRange(hour.Extremes.Highs[0], 65, 66);
     }

@@ -14,6 +14,9 @@ public sealed class RecordPropertyTests
         ["amps"],
     ];
 
+    private static readonly int[] s_steps = [1, 10, 20];
+    private static readonly int[] s_clocksAhead = [0, 45, -3600, -1_700_000_000];
+
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 12)];
 
     [Theory]
@@ -26,7 +29,7 @@ public sealed class RecordPropertyTests
         // The readings cross midnight, when the hourly figures are stored.
         pump.Agent.Time.Advance(TimeSpan.FromHours(22.5));
         var start = pump.Now;
-        var sent = await PlayAsync(pump, random);
+        var sent = await PlayAsync(pump, random, s_steps[seed % s_steps.Length], s_clocksAhead[seed % s_clocksAhead.Length]);
         await pump.Agent.ChangeAsync(RecordedPump.Dataset(s_fields[0]));
         await (seed % 2 == 0 ? pump.RestartAsync() : Task.CompletedTask);
 
@@ -77,15 +80,20 @@ public sealed class RecordPropertyTests
                     .Where(static pair => !float.IsNaN(pair.Item1.Means[0]))
             )
             {
-                Assert.InRange(read.Lows[0], truth.Lows[0] - room, truth.Lows[0]);
-                Assert.InRange(read.Highs[0], truth.Highs[0], truth.Highs[0] + room);
+                var own = ((double)truth.Highs[0] - truth.Lows[0]) * 0.07;
+                Assert.InRange(read.Lows[0], truth.Lows[0] - Math.Min(room, own), truth.Lows[0]);
+                Assert.InRange(read.Highs[0], truth.Highs[0], truth.Highs[0] + Math.Min(room, own));
                 Assert.InRange(read.Means[0], read.Lows[0], read.Highs[0]);
             }
 
             HistoryRow Window(int minute) =>
                 new(
                     DateTimeOffset.UnixEpoch.AddMinutes(minute),
-                    [random.Next(8) == 0 ? float.NaN : (float)(level + (size * random.NextDouble() * (1 + minute)))],
+                    [
+                        random.Next(8) == 0
+                            ? float.NaN
+                            : (float)(level + (size * random.NextDouble() * (random.Next(30) == 0 ? 1e6 : 1 + minute))),
+                    ],
                     IsUnusual: false
                 );
         }
@@ -110,6 +118,7 @@ public sealed class RecordPropertyTests
 
         // An hourly figure adds up to 0.4 % of its day's range.
         var room = (ofParts.Max() - ofParts.Min()) * (step == TimeSpan.Zero ? 0.012 : 0.01);
+        room = Math.Min(room, (near.Max() - near.Min()) * 0.07);
         Assert.InRange(chart.Min(static row => row.Low), near.Min() - room, inside.Min());
         Assert.InRange(chart.Max(static row => row.High), inside.Max(), near.Max() + room);
 
@@ -117,14 +126,19 @@ public sealed class RecordPropertyTests
             [.. sent.Where(one => one.Time >= first && one.Time <= last).Select(static one => one.Value)];
     }
 
-    private static async Task<List<(DateTimeOffset Time, string Field, float Value)>> PlayAsync(RecordedPump pump, Random random)
+    private static async Task<List<(DateTimeOffset Time, string Field, float Value)>> PlayAsync(
+        RecordedPump pump,
+        Random random,
+        int seconds,
+        int ahead
+    )
     {
         List<(DateTimeOffset Time, string Field, float Value)> sent = [];
-        var step = TimeSpan.FromSeconds(random.GetItems([10, 15, 20], 1)[0]);
+        var step = TimeSpan.FromSeconds(seconds);
         var fields = s_fields[0];
         for (var stretch = 0; stretch < 14; stretch++)
         {
-            await pump.Agent.PlayAsync(step * random.Next(10, 60), step, () => Send(pump.Now));
+            await pump.Agent.PlayAsync(step * random.Next(15, 60), step, () => Send(pump.Now));
             switch (random.Next(3))
             {
                 case 0:
@@ -137,7 +151,7 @@ public sealed class RecordPropertyTests
                 default:
                     // The sensor was cut off, and delivers what it has kept.
                     var cut = pump.Now;
-                    var count = random.Next(8, 100);
+                    var count = random.Next(80 / seconds, 100);
                     await pump.Agent.PlayAsync(step * count, step);
                     Enumerable.Range(1, count).ToList().ForEach(kept => Send(cut + (step * kept)));
                     break;
@@ -151,7 +165,8 @@ public sealed class RecordPropertyTests
         {
             var heat = (float)(40 + random.NextDouble() + (random.Next(50) == 0 ? random.Next(-30, 50) : 0));
             var amps = (float)(10 + random.NextDouble() + (random.Next(50) == 0 ? random.Next(-5, 5) : 0));
-            pump.Send(time, heat, amps);
+            heat = random.Next(200) == 0 ? random.GetItems([5000, 1e9f], 1)[0] : heat;
+            pump.Send(time.AddSeconds(ahead), heat, amps);
             sent.AddRange(fields.Select(field => (time, field, field == "heat" ? heat : amps)));
         }
     }

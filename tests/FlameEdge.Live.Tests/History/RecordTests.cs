@@ -57,6 +57,85 @@ public sealed class RecordTests
         Assert.Equal(Enumerable.Range(1, 10).Select(static minute => s_start.AddMinutes(minute)), times);
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(5, false)]
+    [InlineData(1, true)]
+    public async Task A_backlog_of_close_readings_is_at_its_own_times(int step, bool isKnown)
+    {
+        var pump = new RecordedPump(["heat"]);
+        await pump.Agent.PlayAsync(s_minute, s_second, isKnown ? () => pump.Send(pump.Now, 40) : null);
+        await pump.RestartAsync();
+        pump.Agent.Time.Advance(15 * s_minute);
+        for (var second = 60 + step; second <= 960; second += step)
+        {
+            pump.Send(s_start.AddSeconds(second), second == 330 ? 90 : 40);
+        }
+
+        await AssertPeakAsync(pump, s_start.AddSeconds(330));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(180)]
+    [InlineData(3600)]
+    [InlineData(-3600)]
+    [InlineData(-1_700_000_000)]
+    public async Task What_has_waited_at_the_broker_is_at_its_true_time_whatever_the_clock_shows(int ahead)
+    {
+        var pump = new RecordedPump(["heat"]);
+        await pump.Agent.PlayAsync(s_minute, s_second, () => pump.Send(pump.Now.AddSeconds(ahead), 40));
+        await pump.Agent.StopAsync();
+        pump.Agent.Time.Advance(5 * s_minute);
+        await pump.Agent.StartAsync();
+        for (var second = 61; second <= 360; second++)
+        {
+            pump.Send(s_start.AddSeconds(second + ahead), second == 150 ? 90 : 40, hasWaited: true);
+        }
+
+        await AssertPeakAsync(pump, s_start.AddSeconds(150));
+    }
+
+    [Fact]
+    public async Task What_has_waited_at_the_broker_has_its_arrival_if_an_unknown_clock_is_ahead()
+    {
+        var pump = new RecordedPump(["heat"]);
+        pump.Send(s_start.AddHours(1), 90, hasWaited: true);
+
+        await AssertPeakAsync(pump, s_start);
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(10, 0)]
+    [InlineData(1, 4)]
+    public async Task A_clock_that_is_corrected_by_hours_moves_no_peak(int step, int hoursOff)
+    {
+        var pump = new RecordedPump(["heat"]);
+        await pump.Agent.PlayAsync(2 * s_minute, step * s_second, () => pump.Send(pump.Now.AddHours(3), 40));
+        pump.Agent.Time.Advance(TimeSpan.FromHours(hoursOff));
+        var peak = pump.Now.AddSeconds(20);
+        await pump.Agent.PlayAsync(2 * s_minute, step * s_second, () => pump.Send(pump.Now, pump.Now == peak ? 90 : 40));
+
+        await AssertPeakAsync(pump, peak);
+    }
+
+    [Theory]
+    [InlineData(5000)]
+    [InlineData(1e9f)]
+    [InlineData(3e38f)]
+    public async Task An_outlier_leaves_the_other_minutes_of_its_part_as_they_were(float outlier)
+    {
+        var pump = new RecordedPump(["heat"]);
+        await pump.Agent.PlayAsync((10 * s_minute) - (10 * s_second), 10 * s_second, () =>
+            pump.Send(pump.Now, pump.Now == s_start.AddMinutes(5) ? outlier : 40 + (pump.Now.Second / 10 % 3))
+        );
+        await pump.RestartAsync();
+
+        var others = (await pump.ChartAsync("7d")).Where(static row => row.Time.Minute is not (0 or 5));
+        Assert.Equal(Enumerable.Repeat((40f, 41f, 42f), 8), others.Select(static row => (row.Low, row.Mean, row.High)));
+    }
+
     [Fact]
     public async Task A_clock_that_stands_still_gives_way_to_the_time_of_arrival()
     {
@@ -167,5 +246,12 @@ public sealed class RecordTests
         Assert.InRange(part.Value.Length, 1, HistoryPart.BytesOfWindows(values.Length) * 4 / 3);
 
         HistoryRow Window(int minute, float value) => new(s_start.AddMinutes(minute), [.. values.Select(_ => value)], IsUnusual: false);
+    }
+
+    private static async Task AssertPeakAsync(RecordedPump pump, DateTimeOffset time)
+    {
+        await pump.RestartAsync();
+        var peak = Assert.Single(await pump.ChartAsync("7d"), static row => row.High >= 90);
+        Assert.Equal(MinuteChoice.MinuteOf(time), MinuteChoice.MinuteOf(peak.Time));
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
@@ -29,8 +30,11 @@ internal sealed class RecordedPump(string[] fields, int samples = 1, IStateStore
     public static string TextOf(DateTimeOffset time) => time.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     /// <summary>Sends a reading with a time by the pump's clock.</summary>
-    public void Send(DateTimeOffset time, float heat, float amps = 4) =>
-        Agent.Send("hall/pump", FormattableString.Invariant($$"""{"t":{{time.ToUnixTimeSeconds()}},"heat":{{heat}},"amps":{{amps}}}"""));
+    public void Send(DateTimeOffset time, float heat, float amps = 4, bool hasWaited = false)
+    {
+        var text = FormattableString.Invariant($$"""{"t":{{time.ToUnixTimeSeconds()}},"heat":{{heat}},"amps":{{amps}}}""");
+        Agent.Send(new("hall/pump", Encoding.UTF8.GetBytes(text)) { IsBacklog = hasWaited });
+    }
 
     public async Task RestartAsync()
     {

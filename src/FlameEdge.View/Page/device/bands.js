@@ -19,6 +19,7 @@ export function bandsOf({ states, changes, shown, labels, classes, to, windows }
   const named = joined(periods.map(({ state, time }) => ({ ...time, ...rowOf("class"), text: state.class ?? "", state: "other" })));
   const needs = joined(periods.map(({ state, time }) => ({ ...time, ...rowOf("state"), ...needOf(state) })));
   const sending = runsOf(times);
+  const alive = aliveOf(sending, times, changes, to);
   const shades = coloursOf(times.map(at => windows.get(at).mode));
   const modes = joined(times.map((at, index) => modeBand(windows.get(at).mode, shades, at, times[index + 1] ?? at + 1)));
   return [
@@ -26,7 +27,8 @@ export function bandsOf({ states, changes, shown, labels, classes, to, windows }
     ...needs,
     ...labels.map(label => labelBand(label, classes[0])),
     ...modes.flatMap(band => within(band, sending)),
-    ...stateBands(changes, new Set(modes.map(band => band.short)), { shown: { ...shown, ...row?.shown } }, to),
+    ...stateBands(changes, new Set(modes.map(band => band.short)), { shown: { ...shown, ...row?.shown } }, to)
+      .flatMap(band => within(band, alive)),
   ];
 }
 
@@ -113,6 +115,27 @@ function runsOf(times) {
     runs.at(-1).to = times[index] + 1;
   });
   return runs;
+}
+
+// A state is known from a window or a change until the next window is overdue. Without windows, a silence says nothing.
+function aliveOf(runs, times, changes, end) {
+  if (times.length < 2) {
+    return [{ from: -Infinity, to: Infinity }];
+  }
+
+  const steps = times.slice(1).map((at, index) => at - times[index]).sort((one, other) => one - other);
+  const step = steps[Math.floor((steps.length - 1) / 2)];
+  const changed = changes.map(({ time }) => Date.parse(time)).map(at => ({ from: at, to: at + units.s }));
+  const alive = [];
+  for (const { from, to } of [...runs, ...changed].sort((one, other) => one.from - other.from)) {
+    if (!(from <= alive.at(-1)?.to)) {
+      alive.push({ from, to });
+    }
+
+    alive.at(-1).to = Math.max(alive.at(-1).to, to, Math.min(to + 2 * step, end));
+  }
+
+  return alive;
 }
 
 // The class of a device is unknown while its agent does not run.
