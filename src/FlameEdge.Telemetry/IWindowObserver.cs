@@ -24,6 +24,9 @@ internal interface IWindowObserver
     /// <summary>Receives a window of a backlog, or one that is older than others of its device.</summary>
     void TakeEarlier(string device, float[] features, double[] values, WindowOrigin origin) { }
 
+    /// <summary>Receives readings that may never be part of a window.</summary>
+    void TakeUnfinished(string device, UnfinishedWindow window) { }
+
     /// <summary>A device has sent a message, with values or without.</summary>
     void NoteMessage(string device, FieldSigns fields);
 

@@ -216,6 +216,17 @@ internal sealed class DatasetMonitor : IWindowObserver
         released.ForEach(static receipt => receipt.Send());
     }
 
+    public void TakeUnfinished(string device, UnfinishedWindow window)
+    {
+        lock (_gate)
+        {
+            if (!_terms.IsReplayed && Knows(device) && GetOrAdd(device, Now) is { IsPaused: false } sender)
+            {
+                sender.Record.TakeUnfinished(window, _terms.Values.Count, _time.GetUtcNow(), Recent, Now);
+            }
+        }
+    }
+
     public void TakeEarlier(string device, float[] features, double[] values, WindowOrigin origin)
     {
         Interlocked.Increment(ref _windows);

@@ -50,6 +50,24 @@ internal sealed class DeviceRecord(string level)
         Add(row with { Time = time }, origin, row.Time, recent, now);
     }
 
+    /// <summary>Records readings as a row that has a spread but no window, so charts show it and nothing learns from it.</summary>
+    public void TakeUnfinished(UnfinishedWindow window, int valueCount, DateTimeOffset utc, RecentWindows recent, TimeSpan now)
+    {
+        float[] none = [.. Enumerable.Repeat(float.NaN, valueCount)];
+        var spread = new RowSpread([.. none], [.. none], [.. none], Count: 1);
+        foreach (var (place, low, mean, high) in window.Fields)
+        {
+            (spread.Lows[place], spread.Means[place], spread.Highs[place]) = (low, mean, high);
+        }
+
+        if (window.Fields.Length > 0)
+        {
+            var arrival = utc - window.Age;
+            var time = window.Seconds is { } seconds ? _lag?.TimeOfLate(seconds, arrival) ?? arrival : arrival;
+            Add(new(time, none, IsUnusual: false) { Spread = spread }, default, utc, recent, now);
+        }
+    }
+
     /// <summary>Records the summary of a picture or a clip.</summary>
     public void TakeSummary(HistoryRow row) => _minutes.Offer(row, row.Time);
 

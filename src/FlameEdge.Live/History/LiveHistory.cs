@@ -96,7 +96,8 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         )
         {
             oldest ??= part.Number;
-            found.AddRange(ValuePlaces.Narrow(part.Rows, part.Names, values).Where(row => row.Time >= from && row.Time <= to));
+            var windows = ValuePlaces.Narrow(part.Rows, part.Names, values).Where(ValuePlaces.HasWindow);
+            found.AddRange(windows.Where(row => row.Time >= from && row.Time <= to));
         }
 
         if (!isKnown)

@@ -82,7 +82,7 @@ internal sealed class MinuteChoice(string device)
     {
         // Null while there is only one window.
         private RowSum? _sum;
-        private ulong _count = 1;
+        private ulong _count = ValuePlaces.HasWindow(first) ? 1u : 0;
 
         public long Number => number;
 
@@ -99,8 +99,7 @@ internal sealed class MinuteChoice(string device)
             }
 
             _sum.Add(row);
-            _count++;
-            if (new PortableRandom(key, (ulong)number, _count).NextDouble() * _count < 1)
+            if (ValuePlaces.HasWindow(row) && new PortableRandom(key, (ulong)number, ++_count).NextDouble() * _count < 1)
             {
                 Chosen = row;
             }

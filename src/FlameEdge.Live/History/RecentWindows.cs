@@ -72,7 +72,7 @@ internal sealed class RecentWindows(IReadOnlyList<string> values, int samples = 
     public IReadOnlyList<HistoryRow> With(IEnumerable<HistoryRow> stored, string level, DateTimeOffset from, DateTimeOffset to)
     {
         // The history stores milliseconds. Windows of one message may share a time, so only stored ones are left out.
-        var (rows, _) = RowsOf(level, from, to);
+        var rows = RowsOf(level, from, to).Rows.FindAll(static row => row.Spread is null || ValuePlaces.HasWindow(row));
         var times = rows.Select(static row => row.Time.ToUnixTimeMilliseconds()).ToHashSet();
         rows.AddRange(stored.Where(row => times.Add(row.Time.ToUnixTimeMilliseconds())));
         return [.. rows.OrderBy(static row => row.Time)];

@@ -22,6 +22,9 @@ internal sealed class ValuePlaces(IReadOnlyList<string> from, IReadOnlyList<stri
             ? rows
             : Convert(rows, from, to).FindAll(static row => (row.Spread?.Means ?? row.Values).AsSpan().ContainsAnyExcept(float.NaN));
 
+    /// <summary>False for a row that has only the spread of an unfinished window.</summary>
+    public static bool HasWindow(HistoryRow row) => row.Values.AsSpan().ContainsAnyExcept(float.NaN);
+
     public float[] Pick(float[] values) => Array.ConvertAll(_places, at => at >= 0 && at < values.Length ? values[at] : float.NaN);
 
     public HistoryRow Pick(HistoryRow row) =>

@@ -136,6 +136,7 @@ internal sealed class DeviceReadings(
     /// <summary>Discards the open window, which would otherwise span two classes.</summary>
     public void Cut(TelemetryDevice device)
     {
+        rows.TakeUnfinished(device, now: null);
         drops.Count(DropReason.ClassChanged, device.Windows.Clear());
         device.Latest.Clear();
     }
@@ -195,6 +196,11 @@ internal sealed class DeviceReadings(
             CountGap(device, lost, reading);
         }
 
+        if (!isBacklog)
+        {
+            rows.NoteOpen(device, reading, hasCompleted: _complete.Count > 0);
+        }
+
         device.IsRestored &= reading.Behind > 0;
         if (device.Backlog is { } backlog && reading.Arrival - backlog.Last.Arrival > BacklogSeconds)
         {
@@ -237,6 +243,8 @@ internal sealed class DeviceReadings(
 
     private void CountGap(TelemetryDevice device, int lost, TimedReading reading)
     {
+        rows.TakeUnfinished(device, reading.Arrival);
+
         // The agent was not running. The gap is not the sensor's fault, and the lost readings do not count as recent.
         if (device.IsRestored)
         {

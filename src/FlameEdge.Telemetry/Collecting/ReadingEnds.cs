@@ -13,6 +13,18 @@ internal sealed class ReadingEnds(TelemetrySettings watched)
 
     private (int Field, int Place)[]? _means;
 
+    /// <summary>False if the history shows no single readings.</summary>
+    public bool HasAny => (_means ??= FindMeans()).Length > 0;
+
+    /// <summary>The figures of an unfinished window, each with the place of its field's mean.</summary>
+    public (int Place, float Low, float Mean, float High)[] Of(OpenReadings open) =>
+        [
+            .. from mean in _means ??= FindMeans()
+            let one = open.Of(mean.Field)
+            where !double.IsNaN(one.Mean)
+            select (mean.Place, WindowRecipe.Finite(one.Low), WindowRecipe.Finite(one.Mean), WindowRecipe.Finite(one.High)),
+        ];
+
     /// <summary>The ends, each with the place of its field's mean; null if the window has no more to show than its values.</summary>
     public (int Place, float Low, float High)[]? Of(SampleWindow window)
     {

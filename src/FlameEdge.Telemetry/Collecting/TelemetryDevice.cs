@@ -44,6 +44,9 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>Its open window.</summary>
     public required IWindowCutter Windows { get; init; }
 
+    /// <summary>The readings of its open window that the history lacks; null before the first.</summary>
+    public OpenReadings? Open { get; set; }
+
     /// <summary>A second open window, for readings that are too late for the main one, with its last reading; null for none.</summary>
     public (IWindowCutter Windows, TimedReading Last)? Backlog { get; set; }
 }

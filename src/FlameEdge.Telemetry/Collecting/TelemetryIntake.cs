@@ -180,7 +180,12 @@ internal sealed class TelemetryIntake
         CountLostBursts();
         try
         {
-            _messages.Release(isEnding ? double.PositiveInfinity : Clock.Now);
+            var now = Clock.Now;
+            _messages.Release(isEnding ? double.PositiveInfinity : now);
+            foreach (var device in _places.All.Where(device => isEnding || device.Open?.IsSilent(now) == true))
+            {
+                _rows.TakeUnfinished(device, now);
+            }
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {

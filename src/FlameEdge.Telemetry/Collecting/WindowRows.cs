@@ -1,5 +1,6 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Media;
+using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -95,6 +96,32 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         }
 
         _rows.AddRange(measured?.Labelled ?? []);
+    }
+
+    /// <summary>Notes a reading that has joined the open window.</summary>
+    /// <param name="hasCompleted">True if it has completed a window.</param>
+    public void NoteOpen(TelemetryDevice device, TimedReading reading, bool hasCompleted)
+    {
+        if (hasCompleted)
+        {
+            device.Open?.Clear();
+        }
+
+        if (Observer is not null && device.Windows.Unused > 0 && _ends.HasAny)
+        {
+            (device.Open ??= new(settings.Fields.Count)).Add(reading);
+        }
+    }
+
+    /// <summary>Shows the monitor the readings of a window that may never be complete.</summary>
+    /// <param name="now">Seconds on the clock of arrivals; null if the last reading is recent.</param>
+    public void TakeUnfinished(TelemetryDevice device, double? now)
+    {
+        if (device.Open is { Arrival: { } arrival } open)
+        {
+            Observer?.TakeUnfinished(device.Name, new(_ends.Of(open), open.OwnSeconds, TimeSpan.FromSeconds(now - arrival ?? 0)));
+            open.Clear();
+        }
     }
 
     /// <summary>Takes a picture or a clip. All its rows get one label.</summary>

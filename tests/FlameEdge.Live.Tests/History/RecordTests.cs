@@ -136,6 +136,20 @@ public sealed class RecordTests
         Assert.Equal(Enumerable.Repeat((40f, 41f, 42f), 8), others.Select(static row => (row.Low, row.Mean, row.High)));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public async Task The_last_readings_of_an_unfinished_window_are_drawn_but_not_learned(int silentMinutes)
+    {
+        var pump = new RecordedPump(["heat"], samples: 10);
+        await pump.Agent.PlayAsync(27 * s_second, s_second, () => pump.Send(pump.Now, pump.Now.Second > 22 ? 90 : 40));
+        await pump.Agent.PlayAsync(silentMinutes * s_minute, 10 * s_second);
+
+        Assert.Equal(silentMinutes > 0 ? 90 : 40, (await pump.ChartAsync("1h")).Max(static row => row.High));
+        Assert.Equal([40, 40], pump.Agent.Monitor.Recent.With([], "pump", s_start, pump.Now).Select(static row => row.Values[0]));
+        await AssertPeakAsync(pump, s_start);
+    }
+
     [Fact]
     public async Task A_clock_that_stands_still_gives_way_to_the_time_of_arrival()
     {
