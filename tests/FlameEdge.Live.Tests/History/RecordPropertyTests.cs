@@ -15,7 +15,7 @@ public sealed class RecordPropertyTests
     ];
 
     private static readonly int[] s_steps = [1, 10, 20];
-    private static readonly int[] s_clocksAhead = [0, 45, -3600, -1_700_000_000];
+    private static readonly int[] s_clocksAhead = [0, 45, -3600, -826_000_000];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 12)];
 

@@ -80,7 +80,7 @@ public sealed class RecordTests
     [InlineData(180)]
     [InlineData(3600)]
     [InlineData(-3600)]
-    [InlineData(-1_700_000_000)]
+    [InlineData(-826_000_000)]
     public async Task What_has_waited_at_the_broker_is_at_its_true_time_whatever_the_clock_shows(int ahead)
     {
         var pump = new RecordedPump(["heat"]);

@@ -103,6 +103,24 @@ public sealed class ChartTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task The_strip_of_a_state_has_a_gap_while_the_device_is_silent()
+    {
+        await using var fleet = await StartAsync();
+        var rows = string.Join(
+            ',',
+            Enumerable.Range(0, 41).Where(static at => at is < 15 or > 25).Select(at => $"[\"{Ago(410 - (10 * at))}\",40]")
+        );
+        var changes = $"[\"{Ago(410)}\",\"door\",\"open\"]";
+        await using var agent = await AgentAsync(fleet, _ =>
+            $"\"values\":[\"heat mean\"],\"usual\":[null],\"rows\":[{rows}],\"changes\":[{changes}]"
+        );
+
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("device=line-1/presses/press-1"));
+
+        await tab.UntilAsync($"{Plot}?.textContent.includes('openopen') === true");
+    }
+
+    [Fact]
     public async Task A_device_that_sends_only_states_has_a_strip_of_their_changes()
     {
         await using var fleet = await StartAsync();
