@@ -173,7 +173,7 @@ public sealed class ChartTests(Chromium chromium)
         );
         await tab.Page.EvaluateExpressionAsync("document.querySelector('.period .report').textContent = ''");
 
-        await tab.PressAsync("worn");
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("worn"));
 
         await tab.UntilTextAsync(".period .report", "The end must be after the beginning.");
     }
