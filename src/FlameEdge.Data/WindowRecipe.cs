@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Numerics;
 using System.Numerics.Tensors;
-using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Telemetry;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Data;
-using FlameEdge.Data.Vibration;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;

@@ -1,4 +1,4 @@
-using FlameEdge.Data.Vibration;
+using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 

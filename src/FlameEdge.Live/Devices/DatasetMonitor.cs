@@ -1,9 +1,9 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices.Captions;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Media;
 

@@ -2,9 +2,9 @@ using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Devices.Incidents;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 

@@ -3,9 +3,9 @@ using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.Questions;
 using FlameEdge.Live.Settings;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;

@@ -1,5 +1,5 @@
 using FlameEdge.Live.Detecting;
-using FlameEdge.Live.Vibration;
+using FlameEdge.Live.Devices.Vibration;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,8 +1,8 @@
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Captions;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.Settings;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;

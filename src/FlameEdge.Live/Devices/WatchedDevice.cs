@@ -2,11 +2,11 @@ using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Devices.FalseAlarms;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;

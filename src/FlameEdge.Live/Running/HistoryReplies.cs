@@ -1,8 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 

@@ -1,6 +1,6 @@
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Running;

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FlameEdge.Data.Vibration;
+using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 

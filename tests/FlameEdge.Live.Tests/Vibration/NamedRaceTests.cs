@@ -1,8 +1,8 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.Settings;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using static System.FormattableString;

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using FlameEdge.Live;
-using FlameEdge.Live.Vibration;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 

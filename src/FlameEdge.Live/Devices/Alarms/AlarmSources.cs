@@ -1,8 +1,8 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
+using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.Journal;
-using FlameEdge.Live.Vibration;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices.Alarms;

@@ -1,4 +1,4 @@
-using FlameEdge.Data.Vibration;
+using FlameEdge.Data;
 using FlameEdge.Live.Settings;
 using FlameEdge.Topology;
 

@@ -1,5 +1,6 @@
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;

@@ -1,5 +1,5 @@
 using FlameEdge.Data.Csv;
-using FlameEdge.Telemetry.Finding;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Playing.Reading;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Live.Playing.Scoring;
-using FlameEdge.Telemetry.Finding;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Playing.Reading;
 

@@ -1,4 +1,4 @@
-using FlameEdge.Data.Vibration;
+using FlameEdge.Data;
 
 namespace FlameEdge.Telemetry.Finding.Signals;
 

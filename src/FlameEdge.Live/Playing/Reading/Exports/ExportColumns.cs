@@ -1,4 +1,5 @@
 using FlameEdge.Data.Csv;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading.Exports;

@@ -1,4 +1,4 @@
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>The memory for the last bursts of a dataset's devices. If it is full, they take turns. Not thread-safe.</summary>
 /// <param name="fields">The dataset's fields.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>Executes <c>bearing orders OUTER INNER</c> and <c>bearing speed RPM</c>. <c>off</c> takes either back.</summary>
 internal static class BearingCommand

@@ -5,7 +5,7 @@ using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>The spectrum of a burst's envelope. Strikes that repeat show as lines at their frequency and its multiples.</summary>
 internal sealed class EnvelopeSpectrum

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace FlameEdge.Data.Vibration;
+namespace FlameEdge.Data;
 
 /// <summary>The RMS of a vibration's velocity in mm/s, in the band of ISO 20816, from the spectrum of its acceleration.</summary>
 internal static class Velocity

@@ -1,6 +1,4 @@
-using FlameEdge.Live.Devices;
-
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>Tells loud windows from others while the checks still learn, because people may label a fault on the first day.</summary>
 /// <param name="names">The values of a window.</param>

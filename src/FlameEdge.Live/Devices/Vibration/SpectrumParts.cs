@@ -4,11 +4,10 @@ using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Data;
 using FlameEdge.Live.Detecting;
-using FlameEdge.Live.Devices;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>A copy of a device's last burst, from which the reply to the command <c>spectrum</c> is computed.</summary>
 /// <param name="Axes">The samples of each field.</param>

@@ -1,6 +1,6 @@
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>What the agent stores about a device's bearing.</summary>
 /// <param name="Given">What people have entered.</param>

@@ -1,7 +1,6 @@
-using FlameEdge.Live.Devices;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>Finds the damaged race of one device. It computes the lines only for windows that may need a name. Not thread-safe.</summary>
 /// <param name="memory">The stored state of an earlier run; null for none.</param>

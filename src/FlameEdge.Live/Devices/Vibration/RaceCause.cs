@@ -1,7 +1,6 @@
-using FlameEdge.Live.Devices;
 using FlameEdge.Live.Devices.Alarms;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>Adds the damaged race to the text of another source's cause. Only that source begins and ends the cause.</summary>
 /// <param name="shown">The device's name in messages.</param>

@@ -1,7 +1,6 @@
-using FlameEdge.Live.Devices;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>The lines of a race in the envelope of one axis.</summary>
 /// <param name="Order">The strikes in one turn of the shaft, as they were measured.</param>

@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry.Finding;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Splits names into words.</summary>
 internal static class Words

@@ -1,6 +1,6 @@
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>Remembers when a device showed a race, so that a later label can learn the race of its fault. Not thread-safe.</summary>
 /// <param name="memory">The stored state of an earlier run; null for none.</param>

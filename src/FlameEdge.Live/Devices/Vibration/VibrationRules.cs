@@ -2,7 +2,7 @@ using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>The rate of a dataset's signal, and where a window has the facts of its bearing.</summary>
 /// <param name="Speed">The place of the speed among a window's fields; -1 for none.</param>

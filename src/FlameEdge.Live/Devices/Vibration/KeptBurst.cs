@@ -1,7 +1,7 @@
 using System.Numerics.Tensors;
 using FlameEdge.Data;
 
-namespace FlameEdge.Live.Vibration;
+namespace FlameEdge.Live.Devices.Vibration;
 
 /// <summary>The samples of a device's last burst. Each burst overwrites the one before, so keeping it makes no garbage.</summary>
 internal sealed class KeptBurst(int axes, int samples)
