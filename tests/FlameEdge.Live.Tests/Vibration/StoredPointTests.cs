@@ -110,6 +110,17 @@ public sealed class StoredPointTests
         Assert.Equal(isNamed, agent.Kinds().Contains("class"));
     }
 
+    [Fact]
+    public async Task A_load_that_varies_by_itself_hides_no_name()
+    {
+        var agent = Agent(static () => new LearnerClassifier(new LoudLearner()));
+        await RunAsync(agent, 2 * Hour, 1500, 2);
+
+        await RunAsync(agent, Hour, 1500, 3.2, load: 65);
+
+        Assert.Contains("class", agent.Kinds());
+    }
+
     [Theory]
     [InlineData("'operatingPoint':['a','b','c','d']")]
     [InlineData("'operatingPoint':['a','a']")]

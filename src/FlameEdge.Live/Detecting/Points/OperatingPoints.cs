@@ -105,8 +105,13 @@ internal sealed class OperatingPoints
         IsMissing(at)
         || (!IsStanding(at) && (_home is null ? _points is [] || (_points is [_] && Find(at) is not null) : Find(at)?.IsKnown == true));
 
-    /// <summary>True at the point that the machine has shown most.</summary>
-    public bool IsCommonest(float[] at) => IsMissing(at) || (!IsStanding(at) && Find(at) == Commonest);
+    /// <summary>True at the speed that the machine has shown most, and near its load there. A load varies by itself.</summary>
+    public bool IsCommonest(float[] at) =>
+        IsMissing(at)
+        || (
+            !IsStanding(at)
+            && (Commonest is not { } usual || (Math.Abs(Math.Log(Pace(usual, at))) <= Tolerance && Distance(usual.At, at) <= KnownNearby))
+        );
 
     /// <summary>True if a window at one point can show that a fault of another point is over.</summary>
     public bool IsLike(float[] fault, float[] at) =>

@@ -74,11 +74,11 @@ export class Chart {
    * States are those of devices/states.js.
    * A band's `caption` names its row, and `short` replaces its text inside the band. With `isTintOnly` it only shades the lines.
    * `from` and `to` are the axis's ends, else those of the values; `nothing` is shown where there is no line.
-   * `view` is the part of the axis that a chart with zoom shows; null for all of it.
+   * `view` is the part of the axis that a chart with zoom shows; null for all of it. Without it, the zoom stays.
    */
   show(content) {
     this.#content = content;
-    this.zoom?.limit(content.from, content.to, content.view ?? null);
+    this.zoom?.limit(content.from, content.to, content.view === undefined ? this.zoom.view : content.view);
     this.#renew();
   }
 
