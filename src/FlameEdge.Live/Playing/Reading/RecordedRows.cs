@@ -138,7 +138,7 @@ internal sealed class RecordedRows : IDisposable
         {
             if (!IsRepeat(row, recent[row.Device]))
             {
-                yield return isAsRead ? row : Used(row);
+                yield return isAsRead && _used.Length == row.Values.Length ? row : Used(row);
             }
         }
     }
