@@ -14,6 +14,7 @@ public sealed class BacklogPageTests(Chromium chromium)
     private const string Settings = """
         {
           "name": "gw",
+          "state": "state",
           "telemetry": [{
             "name": "pumps", "filter": "hall/+", "deviceLevel": 1, "fields": ["heat"], "timeField": "t",
             "window": { "samples": 1 }, "features": ["mean"]
