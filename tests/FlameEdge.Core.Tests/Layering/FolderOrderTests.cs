@@ -14,7 +14,7 @@ public partial class FolderOrderTests
         ["Data"] = ". | Csv, Released, Samples, Vibration | Code, Copies | Loading",
         ["Hosting"] = ". | Agents",
         ["Live"] =
-            "People | ., Answers, Detecting, Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "
+            "People | ., Answers, Detecting | Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared, Loops | Modules",
         ["Parameters"] = ". | Codecs, Tensors",
