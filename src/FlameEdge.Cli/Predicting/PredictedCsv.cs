@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Predicting;
@@ -11,14 +12,20 @@ namespace FlameEdge.Cli.Predicting;
 /// </summary>
 internal static class PredictedCsv
 {
+    // The console makes a system call for each write.
+    private const int BlockChars = 32 << 10;
+
     public static void Write(TextWriter output, FilePrediction prediction)
     {
         var file = prediction.File;
+        var block = new StringBuilder();
         WriteLine([.. file.Columns, .. prediction.Added]);
         foreach (var row in prediction.Rows())
         {
             WriteLine([.. row.Cells, .. Added(row), .. prediction.HasFileClass ? [row.FileClass ?? ""] : Array.Empty<string>()]);
         }
+
+        output.Write(block.ToString());
 
         IEnumerable<string> Added(PredictedRow row) =>
             row.Values.Count == 0
@@ -45,7 +52,19 @@ internal static class PredictedCsv
         string Marked(string number) => number.Replace('.', file.DecimalMark);
 
         // The line ending is the same on every system, so that the same rows give the same file.
-        void WriteLine(IEnumerable<string> cells) =>
-            output.Write($"{string.Join(file.Separator, cells.Select(cell => CsvCell.Of(cell, file.Separator)))}\n");
+        void WriteLine(ReadOnlySpan<string> cells)
+        {
+            foreach (var cell in cells)
+            {
+                block.Append(CsvCell.Of(cell, file.Separator)).Append(file.Separator);
+            }
+
+            block[^1] = '\n';
+            if (block.Length >= BlockChars)
+            {
+                output.Write(block.ToString());
+                block.Clear();
+            }
+        }
     }
 }
