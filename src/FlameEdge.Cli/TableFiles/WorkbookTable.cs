@@ -104,7 +104,13 @@ internal static class WorkbookTable
         for (var count = 1; reader.Read(); count++)
         {
             budget.ThrowIfStopped();
-            var width = count <= MaxRows ? reader.FieldCount : throw new InvalidDataException($"a sheet has more than {MaxRows} rows");
+            var width =
+                count <= MaxRows
+                    ? reader.FieldCount
+                    : throw SourceFile.Fault(
+                        path,
+                        $"a sheet has more than {MaxRows} rows, which is Excel's limit; split it, or export it as CSV"
+                    );
             cells += width;
             TableLimits.RequireRows(path, count, cells);
             while (width > 0 && CellOf(reader, width - 1) is null)

@@ -214,7 +214,10 @@ public sealed class TableFileTests : IDisposable
 
     [Fact]
     public void A_row_beyond_the_last_of_a_sheet_is_refused() =>
-        AssertRefused(Workbook([.. Enumerable.Repeat<object?[]>([], 1 << 20), [1]]), "more than 1048576 rows");
+        AssertRefused(
+            Workbook([.. Enumerable.Repeat<object?[]>([], 1 << 20), [1]]),
+            "more than 1048576 rows, which is Excel's limit; split it"
+        );
 
     [Fact]
     public async Task A_file_that_was_cut_after_its_first_reading_is_refused() =>
