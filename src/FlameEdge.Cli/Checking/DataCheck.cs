@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Checking;
 /// <summary>Reads the data of a job as a run would, but continues after a fault.</summary>
 internal sealed class DataCheck
 {
-    private readonly DatasetLoader _loader = new();
+    private readonly DatasetLoader _loader = new() { IsBrief = true };
     private readonly List<(DatasetSpec Dataset, string Message)> _faults = [];
     private readonly List<DataReport> _reports = [];
     private readonly List<string> _elsewhere = [];

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Text;
 using FlameEdge.Data;
 using FlameEdge.Data.Code;
 using FlameEdge.Data.Copies;
@@ -31,12 +33,17 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
 
     private readonly SourceTables _sources = new(new SharedCache(cacheBytes), new(folder: null, TimeProvider.System));
 
+    private readonly ConditionalWeakTable<IReadOnlyList<SourceSpec>, string> _poolKeys = [];
+
     /// <summary>Creates the loader of one run, which keeps the rows of a program's code in <paramref name="fetched"/>.</summary>
     internal DatasetLoader(FetchedSources fetched)
         : this(0)
     {
         _sources = new(new SharedCache(DefaultCacheBytes), fetched);
     }
+
+    /// <summary>True for the loader of one check. It looks at the files of a pool once, and not again for each of its datasets.</summary>
+    public bool IsBrief { get; init; }
 
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
     /// <exception cref="DatasetException">
@@ -337,7 +344,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             ? dataset.Part?.Column
             : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
-        var key = $"pooled {features} {partColumn} {dataset.Floor.Rows} {string.Concat(pool.Select(SourceKey.Of))}";
+        var key = $"pooled {features} {partColumn} {dataset.Floor.Rows} {(IsBrief ? _poolKeys.GetValue(pool, KeyOf) : KeyOf(pool))}";
         var cuts = new SignalCuts(partColumn);
         return _sources.Cache.Get(
             key,
@@ -363,6 +370,9 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             statistics => 16L * statistics.Mean.Length
         );
     }
+
+    private static string KeyOf(IReadOnlyList<SourceSpec> pool) =>
+        DescriptionText.HashOf(Encoding.UTF8.GetBytes(string.Concat(pool.Select(SourceKey.Of))));
 
     private FeatureStatistics Pool(DatasetSpec dataset, string? partColumn)
     {
