@@ -4,8 +4,8 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>
-/// Checks after each reconnect of a tool what its readers hold. A broker that loses power posts no last wills, and nobody repeats a
-/// deletion that the tool has missed.
+/// After each reconnect of a tool, checks that the retained messages it has read are still valid. A broker that loses power posts no
+/// last wills, and a missed deletion is not sent again.
 /// </summary>
 /// <param name="facts">What the readers hold.</param>
 /// <param name="readAsync">Asks the broker for retained messages by name, because some brokers send none for wildcards.</param>

@@ -23,10 +23,10 @@ internal sealed class OperatingPoints
     // The checks begin once this part of the windows is of known points. From a few windows a day, they would learn far too narrow limits.
     private const double KnownPart = 0.8;
 
-    // A machine stands at this part of home's speed.
+    // A speed of at most this fraction of the commonest one is a standstill.
     private const double Standing = 0.03;
 
-    // Unless it vibrates with this part of its usual amplitude. Then its speed is wrong.
+    // At a standstill, vibration above this fraction of the usual amplitude shows that the measured speed is wrong.
     private const double Running = 0.7;
 
     // A fault is looked for again within this many tolerances. The rule finds only gross ones, which show further away.

@@ -169,7 +169,7 @@ internal sealed class DeviceAlarm
         return true;
     }
 
-    /// <summary>Gives the open incident the name of its fault. Returns true if that has acknowledged it, because nobody had.</summary>
+    /// <summary>Names the fault of the open incident. Returns true if this call has also acknowledged the incident.</summary>
     /// <param name="isRenamed">True if the cause of a class has taken this name.</param>
     public bool Name(string fault, bool isRenamed, DateTimeOffset utc)
     {
