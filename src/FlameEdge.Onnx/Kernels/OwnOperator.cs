@@ -3,10 +3,10 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Kernels;
 
-/// <summary>Computes one node. A session calls it from one thread at a time.</summary>
+/// <summary>Computes one node. A training session calls it from one thread at a time, and a predictor from many.</summary>
 internal delegate void Kernel(KernelCall call);
 
-/// <summary>An operator of training graphs for which ONNX Runtime has no fast form. All its inputs and outputs are float32.</summary>
+/// <summary>An operator for which ONNX Runtime has no fast form. All its inputs and outputs are float32.</summary>
 /// <param name="Name">Its name in the domain <see cref="OwnOperators.Domain"/>.</param>
 /// <param name="Inputs">The number of its inputs.</param>
 /// <param name="Outputs">The number of its outputs.</param>

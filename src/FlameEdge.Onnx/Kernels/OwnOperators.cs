@@ -3,7 +3,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Kernels;
 
-/// <summary>Registers our own operators with ONNX Runtime. Only training graphs contain them; no exported model does.</summary>
+/// <summary>Registers our own operators with ONNX Runtime. Only graphs in memory contain them; no exported model does.</summary>
 /// <remarks>Every kernel gives the same bits with any width of vectors, so the builds of the agent agree.</remarks>
 internal static unsafe class OwnOperators
 {
@@ -30,6 +30,7 @@ internal static unsafe class OwnOperators
         RowGradients.OfLayerNorm,
         RowGradients.OfSoftmax,
         SeededDraw.Operator,
+        TreeSums.Operator,
     ];
 
     private static readonly Lazy<nint> s_domain = new(static () =>

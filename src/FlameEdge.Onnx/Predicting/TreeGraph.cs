@@ -10,6 +10,9 @@ namespace FlameEdge.Onnx.Predicting;
 /// <seealso href="https://onnx.ai/onnx/operators/onnx_aionnxml_TreeEnsembleRegressor.html"/>
 internal sealed class TreeGraph
 {
+    /// <summary>The name of the graph, which a predictor keeps.</summary>
+    public const string Name = "flame-edge";
+
     // The last version of ai.onnx.ml that has the operator, and the version of the format that was released with it.
     private const int TreeOpset = 3;
     private const int FormatVersion = 8;
@@ -24,7 +27,7 @@ internal sealed class TreeGraph
     /// </summary>
     public static ModelProto Of(TreeModel trees, IReadOnlyList<int> sampleShape)
     {
-        var graph = new GraphProto { Name = "flame-edge" };
+        var graph = new GraphProto { Name = Name };
         var writer = new GraphWriter(graph);
         var samples = writer.Input("input", DataType.Float, ["N", .. sampleShape.Cast<object>()]);
         var rows = sampleShape.Count == 1 ? samples : writer.Op("Flatten", [samples], Attributes.Of("axis", 1));

@@ -8,7 +8,9 @@ using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Inspection;
+using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Models;
@@ -112,6 +114,7 @@ public sealed class TreeGraphTests
     public void Trees_made_by_hand_give_the_same_outputs_everywhere(float x, float y, float first, float second)
     {
         Assert.Equal([first, second], Logits(Forward(s_byHand, s_handMade), [x, y], 1, 2));
+        Assert.Equal([first, second], OwnLogits(Forward(s_byHand, s_handMade), [x, y], 1, 2));
         Assert.Equal([first, second], TrainersOutputs(s_byHand, s_handMade, [x, y]));
     }
 
@@ -140,6 +143,10 @@ public sealed class TreeGraphTests
 
         Assert.Equal(TrainersOutputs(shape, model, rows), logits, TestModels.Close(1e-5));
         Assert.InRange(logits.Distinct().Count(), 500, int.MaxValue);
+        foreach (var count in new[] { 1, 3, 63, 2000 })
+        {
+            Assert.Equal(logits[..(count * outputs)], OwnLogits(Forward(shape, model, [2, 2]), rows[..(4 * count)], count, 2, 2));
+        }
     }
 
     [Fact]
@@ -147,7 +154,15 @@ public sealed class TreeGraphTests
         Assert.Equal(5 + 3, ModelProto.Parser.ParseFrom(Forward(s_byHand, s_handMade)).Graph.Node.Single().Ints("nodes_nodeids")!.Length);
 
     [Fact]
-    public void A_model_without_trees_gives_zeros() => Assert.Equal([0, 0], Logits(Forward(s_byHand, null), [1, 2], 1, 2));
+    public void A_model_without_trees_gives_zeros()
+    {
+        Assert.Equal([0, 0], Logits(Forward(s_byHand, null), [1, 2], 1, 2));
+        Assert.Equal([0, 0], OwnLogits(Forward(s_byHand, null), [1, 2], 1, 2));
+    }
+
+    [Fact]
+    public void A_predictor_runs_its_trees_with_our_own_operator() =>
+        Assert.Contains(PredictorFile.Parse(PredictorOf(s_presses), "predictor.onnx").WithOwnTrees!.Graph.Node, TreeSums.Operator.Is);
 
     [Fact]
     public void A_damaged_model_gives_no_file()
@@ -315,7 +330,21 @@ public sealed class TreeGraphTests
 
     private static float[] Logits(byte[] model, float[] rows, params long[] shape)
     {
-        using var session = new InferenceSession(model);
+        // With several threads, the runtime adds the trees in another order.
+        using var session = Sessions.OpenPredictor(model, "trees", takesPixels: false);
+        return Logits(session, rows, shape);
+    }
+
+    private static float[] OwnLogits(byte[] file, float[] rows, params long[] shape)
+    {
+        var model = ModelProto.Parser.ParseFrom(file);
+        Assert.True(TreeSums.TryReplace(model.Graph));
+        using var session = Sessions.OpenBuilt(model, "trees");
+        return Logits(session, rows, shape);
+    }
+
+    private static float[] Logits(InferenceSession session, float[] rows, long[] shape)
+    {
         using var options = new RunOptions();
         using var input = OrtValue.CreateTensorValueFromMemory(rows, shape);
         using var outputs = session.Run(options, ["input"], [input], ["logits"]);
