@@ -16,7 +16,7 @@ internal sealed class BlockBatch(TreeShape shape, TrainingSpec training, float[]
     public static int ThreadsFor(TreeShape shape, long rows) => rows * (shape.Outputs + 2) < SharedValues ? 1 : shape.Depth + 1;
 
     /// <summary>Adds all rows, and their losses to <paramref name="loss"/>.</summary>
-    public void Add(BinnedRows rows, DeviceSums sums, SurveyRange survey, ref double loss, int threads, CancellationToken cancellationToken)
+    public void Add(BinnedRows rows, DeviceSums sums, ref double loss, int threads, CancellationToken cancellationToken)
     {
         var size = threads == 1 ? 1 : Math.Max(threads, SharedValues / (RowBlock.MaxRows * (shape.Outputs + 2)));
         while (_slots.Count < Math.Min(size, rows.BlockCount))
@@ -43,10 +43,6 @@ internal sealed class BlockBatch(TreeShape shape, TrainingSpec training, float[]
                 for (var slot = 0; slot < count; slot++)
                 {
                     sums.Add(new(shape, model), level, blocks[slot], _slots[slot].Slopes, _slots[slot].Strips);
-                    if (level == 0)
-                    {
-                        sums.AddToSurvey(survey, blocks[slot], _slots[slot].Strips);
-                    }
                 }
             });
             foreach (var ofBlock in losses.AsSpan(0, count))

@@ -55,6 +55,9 @@ internal sealed class RowBlock
     /// <summary>The bin of one value. The row counts from <see cref="First"/>.</summary>
     public byte Bin(int feature, int row) => _bins[(feature * Padded) + row];
 
+    /// <summary>Puts one value into another bin. The row counts from <see cref="First"/>.</summary>
+    public void SetBin(int feature, int row, byte bin) => _bins[(feature * Padded) + row] = bin;
+
     /// <summary>One output of each row, after <see cref="AddNewTrees"/>.</summary>
     public ReadOnlySpan<double> Outputs(int output) => _outputs.AsSpan(output * Padded, Padded);
 

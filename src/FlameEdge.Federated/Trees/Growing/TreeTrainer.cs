@@ -1,4 +1,3 @@
-using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
@@ -85,24 +84,24 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
         ArgumentOutOfRangeException.ThrowIfNotEqual(update.Length, new SumPlaces(shape).Length, nameof(update));
         _sums ??= new(shape);
         _batch ??= new(shape, training, _model);
-        _sums.Clear();
-        var loss = 0.0;
         var count = 0;
-        var survey = SurveyRange.Of(shape, Model.Grown);
-        for (var at = 0; at < datasets.Length; at++)
+        foreach (var rows in datasets)
         {
-            _batch.Add(Binned(datasets[at]), _sums, at == 0 ? survey : default, ref loss, threads, cancellationToken);
-            count += datasets[at].Count;
+            count += rows.Count;
         }
 
+        _sums.Clear(count);
+        var loss = 0.0;
+        foreach (var rows in datasets)
+        {
+            _batch.Add(Binned(rows), _sums, ref loss, threads, cancellationToken);
+        }
+
+        var range = SurveyRange.Of(shape, Model.Grown);
+        var survey = range.Count > 0 ? new DeviceSurvey(shape, training, Binned(datasets[0]), range, floor) : null;
+        survey?.AddTo(_sums, Model, cancellationToken);
         _sums.Write(Math.Max(count, 1), update);
-        if (survey.Count > 0)
-        {
-            var scores = update.Slice(new SumPlaces(shape).Curvatures + survey.FirstCell, survey.Count);
-            PairScores.Write(Binned(datasets[0]), Model, survey, floor, scores, cancellationToken);
-            HideRareValues(datasets[0], survey, floor, update);
-        }
-
+        survey?.Complete(update, Model, cancellationToken);
         return count == 0 ? new(0, 0, 0) : new(count, 1, loss / count);
     }
 
@@ -134,30 +133,6 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
 
     /// <inheritdoc/>
     public void Dispose() => _binned.Clear();
-
-    // If nearly all rows have one slope, the survey's sums would show the other rows. These then count with the common slope, too.
-    // No tree is finished yet, so a slope is the limited label. A gateway has already left out its rare classes.
-    private void HideRareValues(Dataset data, SurveyRange survey, RowFloor floor, Span<float> update)
-    {
-        if (!floor.IsSet || !data.HasNumbers || data.Count == 0)
-        {
-            return;
-        }
-
-        var places = new SumPlaces(shape);
-        var bins = update.Slice(places.Rows + survey.FirstCell, survey.Count);
-        for (var output = 0; output < shape.Outputs; output++)
-        {
-            var (common, rows) = Enumerable
-                .Range(0, data.Count)
-                .CountBy(row => Math.Clamp(data.Targets.Span[(row * shape.Outputs) + output], -training.HuberDelta, training.HuberDelta))
-                .MaxBy(static slope => slope.Value);
-            if (floor.Withholds(data.Count - rows))
-            {
-                TensorPrimitives.Multiply(bins, (float)common, update.Slice(places.CellSlopes(output) + survey.FirstCell, survey.Count));
-            }
-        }
-    }
 
     private EvaluationResult ScoreNumbers(Dataset data, CancellationToken cancellationToken)
     {

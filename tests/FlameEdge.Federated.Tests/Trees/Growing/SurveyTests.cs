@@ -107,6 +107,55 @@ public sealed class SurveyTests
             );
     }
 
+    [Theory]
+    [InlineData(false, 50, 1, 5, true)]
+    [InlineData(false, 50, 4, 5, true)]
+    [InlineData(false, 50, 5, 5, false)]
+    [InlineData(false, 5, 1, 5, true)]
+    [InlineData(false, 50, 19, 20, true)]
+    [InlineData(false, 50, 1, 0, false)]
+    [InlineData(true, 50, 1, 5, true)]
+    [InlineData(true, 6, 2, 5, true)]
+    [InlineData(true, 50, 5, 5, false)]
+    public void The_survey_does_not_show_the_few_values_that_differ_in_a_class(bool numbers, int size, int others, int floor, bool isHidden)
+    {
+        Assert.Equal(isHidden, SurveyOf(new(floor), WithValue(1)).SequenceEqual(SurveyOf(new(floor), WithValue(-3))));
+
+        // The column varies in the other class, so only its sum by class could show the value.
+        Dataset WithValue(float value)
+        {
+            var values = MadeRows.Normal(120 * Features, 1);
+            for (var row = 0; row < size; row++)
+            {
+                values[(row * Features) + One] = row < others ? value : -0.5f;
+            }
+
+            int[] labels = [.. Enumerable.Range(0, 120).Select(row => row < size ? 1 : 0)];
+            return numbers
+                ? MadeRows.WithNumbers(values, Features, [.. labels.Select(static label => label - 0.25)])
+                : new("made", [Features], 2, values, labels);
+        }
+    }
+
+    [Fact]
+    public void The_floor_changes_no_survey_of_varying_columns_and_no_other_sum()
+    {
+        var varying = Rows(100, 1, HaveOneSign);
+        float[] values = [.. varying.Features.ToArray().Select(static value => value > 2 ? value : 0)];
+        var sparse = new Dataset("made", [Features], 2, values, varying.Labels.ToArray());
+        using var run = new GrowingRun(10, 5, 1, sparse);
+        var floored = new float[run.Shape.Sums.Length];
+        var plain = new float[floored.Length];
+        var root = new SumPlaces(run.Shape).CellSlopes(0);
+
+        run.Trainer.Sum([sparse], floored, threads: 1, RowFloor.Usual, Token);
+        run.Trainer.Sum(sparse, plain, Token);
+
+        Assert.Equal(SurveyOf(default, varying), SurveyOf(RowFloor.Usual, varying));
+        Assert.NotEqual(plain, floored);
+        Assert.Equal(plain[root..(root + TreeShape.CellsOfNode)], floored[root..(root + TreeShape.CellsOfNode)]);
+    }
+
     [Fact]
     public void The_survey_shows_nothing_of_held_out_rows()
     {

@@ -51,6 +51,8 @@ public sealed class TreeTrainerTests
     [InlineData(false, 5, 8, 3, 300)]
     [InlineData(true, 1, 2, 10, 1025)]
     [InlineData(true, 3, 4, 2, 63)]
+    [InlineData(false, 5, 5, 10, 4100)]
+    [InlineData(true, 1, 3, 3, 4097)]
     public void In_every_round_the_sums_are_those_of_the_definition(bool numbers, int outputs, int depth, int features, int count)
     {
         var rows = numbers ? MadeRows.Numbers(count, features, outputs, 1) : MadeRows.Classes(count, features, outputs, 1);
