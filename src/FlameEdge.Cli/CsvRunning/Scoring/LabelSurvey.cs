@@ -142,14 +142,26 @@ internal sealed class LabelSurvey
             }
         }
 
-        foreach (var (name, correlation) in _numbers)
+        AddCorrelations(table, rows);
+    }
+
+    // Each row goes to all columns, so the label is read once, and no sum waits for its own last division.
+    private void AddCorrelations(CsvTable table, LabelledRows rows)
+    {
+        (NumberValues? Values, Correlation Correlation)[] columns =
+        [
+            .. _numbers.Select(one => (table.Numbers(one.Name)?.Values, one.Correlation)).Where(static one => one.Values is not null),
+        ];
+        if (columns.Length == 0)
         {
-            if (table.Numbers(name) is { } column)
+            return;
+        }
+
+        foreach (var row in rows)
+        {
+            foreach (var (values, correlation) in columns)
             {
-                foreach (var row in rows)
-                {
-                    correlation.Add(column.Values[row.Row], row.Value);
-                }
+                correlation.Add(values![row.Row], row.Value);
             }
         }
     }
