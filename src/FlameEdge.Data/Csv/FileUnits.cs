@@ -5,19 +5,37 @@ namespace FlameEdge.Data.Csv;
 /// <summary>The units of a file's columns: after their numbers, or in a line below their names.</summary>
 internal static class FileUnits
 {
-    /// <summary>Adds the units on which a source's files agree to its report.</summary>
+    /// <summary>Adds the units of a source's features and measured labels to its report.</summary>
+    /// <exception cref="Diagnostics.DatasetException">Its files have a column in different units.</exception>
     public static DataReport AddTo(DataReport report, IReadOnlyList<CsvTable> tables)
     {
-        var found = (
-            from name in report.Columns.Select(static column => column.Column).Distinct(StringComparer.Ordinal)
-            let columns = tables
-                .Select(table => table.Numbers(name))
-                .OfType<NumberColumn>()
-                .Where(static one => Of(one).Length > 0)
-                .ToList()
-            where columns.Count > 0 && columns.TrueForAll(one => !ColumnUnits.Differ(Of(columns[0]), Of(one)))
-            select (Name: name, Unit: Of(columns[0]), Lines: columns.Sum(LinesOf))
-        ).ToList();
+        var labels = report.Measured?.Select(static label => label.Column) ?? [];
+        List<(string Name, string Unit, int Lines)> found = [];
+        foreach (var name in report.Columns.Select(static column => column.Column).Concat(labels).Distinct(StringComparer.Ordinal))
+        {
+            var files = (
+                from table in tables
+                let column = table.Numbers(name)
+                where column is not null && Of(column).Length > 0
+                select (table.Path, Unit: Of(column), Lines: LinesOf(column))
+            ).ToList();
+            if (files is not [var first, ..])
+            {
+                continue;
+            }
+
+            if (files.Find(one => ColumnUnits.Differ(first.Unit, one.Unit)) is { Path: not null } other)
+            {
+                throw SourceFile.Fault(
+                    other.Path,
+                    $"column '{name:shown}' is in {other.Unit}, but {Path.GetFileName(first.Path):shown} has it in {first.Unit}. "
+                        + $"{ColumnUnits.Remedy:shown}"
+                );
+            }
+
+            found.Add((name, first.Unit, files.Sum(static one => one.Lines)));
+        }
+
         return found.Count == 0
             ? report
             : report with

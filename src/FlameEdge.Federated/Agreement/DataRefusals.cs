@@ -23,7 +23,13 @@ internal static class DataRefusals
 
         DataReport[] reports = [.. sources.Select(static source => source.Report)];
         var data = DataOf(description, sources);
-        if ((LostClass(data, reports) ?? OneOutput(job, data, reports) ?? MixedSeries(reports) ?? DarkPictures(reports)) is { } fault)
+        var fault =
+            LostClass(data, reports)
+            ?? OneOutput(job, data, reports)
+            ?? MixedSeries(reports)
+            ?? MixedUnits(description, reports)
+            ?? DarkPictures(reports);
+        if (fault is not null)
         {
             throw new DatasetException(fault);
         }
@@ -80,6 +86,26 @@ internal static class DataRefusals
                 + $"Give each series a file of its own, choose one with rows: {{ where: {{ {column}: NAME }} }}, "
                 + $"or make a dataset of each with partition: {{ kind: column, column: {column}, values: [NAME, NAME] }}"
             : null;
+
+    // A local scale makes the unit of a feature irrelevant, but not that of a label.
+    private static string? MixedUnits(DataDescription description, DataReport[] reports)
+    {
+        var features = description.Standardize == "local" ? [] : description.Features.Select(static feature => feature.Column);
+        var labels = description.Measured?.Select(static label => label.Column) ?? [];
+        var learned = features.Concat(labels).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        return reports
+            .SelectMany(static report => report.Units?.Select(one => (report.Source, Column: one.Key, Unit: one.Value)) ?? [])
+            .Where(one => learned.Contains(one.Column))
+            .GroupBy(static one => one.Column, StringComparer.OrdinalIgnoreCase)
+            .SelectMany(static files =>
+                from other in files
+                let first = files.First()
+                where ColumnUnits.Differ(first.Unit, other.Unit)
+                select $"{other.Source}: column '{Excerpt.Of(other.Column)}' is in {Excerpt.Of(other.Unit)}, "
+                    + $"but {first.Source} has it in {Excerpt.Of(first.Unit)}. {ColumnUnits.Remedy}"
+            )
+            .FirstOrDefault();
+    }
 
     // The job cannot find the number itself: each gateway sees only its own pictures, and sums them before it hears of the others.
     private static string? DarkPictures(DataReport[] reports) =>

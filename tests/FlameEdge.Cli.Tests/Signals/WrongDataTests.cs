@@ -49,6 +49,34 @@ public sealed class WrongDataTests : IDisposable
         Assert.Contains($"a.csv: column '{column}' names several series", await RefusalAsync(Forecast + Softmax), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("{ name: a, path: a.csv, label: power }, { name: b, path: b.csv, label: power }", "°F", "kW", "heat' is in °F.* in °C")]
+    [InlineData("{ name: a, path: a.csv, label: power }, { name: b, path: b.csv, label: power }", "°C", "W", "power' is in W.* in kW")]
+    [InlineData("{ name: a, path: [a.csv, b.csv], label: power }", "°F", "kW", "heat' is in °F.* in °C")]
+    [InlineData("{ name: a, path: [a.csv, b.csv], label: power }", "°C", "W", "power' is in W.* in kW")]
+    public async Task Files_with_different_units_are_refused(string datasets, string heat, string power, string named)
+    {
+        WriteUnits(heat, power);
+
+        Assert.Matches($"b.csv: column '{named}", await RefusalAsync($"datasets: [{datasets}]\npredict: number\n{Softmax}"));
+    }
+
+    [Theory]
+    [InlineData("deg C", "")]
+    [InlineData("°F", ", standardize: local")]
+    [InlineData("°F", ", ignore: [heat]")]
+    public async Task Units_may_differ_where_they_do_no_harm(string heat, string keys)
+    {
+        WriteUnits(heat, "kW");
+
+        await _sites.RunJobAsync(
+            $"datasets: [{{ name: a, path: a.csv, label: power{keys} }}, {{ name: b, path: b.csv, label: power{keys} }}]\n"
+                + $"predict: number\n{Softmax}"
+        );
+
+        Assert.True(File.Exists(_sites.Model));
+    }
+
     [Fact]
     public async Task One_series_may_take_turns_between_recipes()
     {
@@ -76,6 +104,13 @@ public sealed class WrongDataTests : IDisposable
     }
 
     // Two series take turns, with levels near 0 and 1000.
+    private void WriteUnits(string heat, string power)
+    {
+        string[] rows = [.. Enumerable.Range(0, 40).Select(row => $"{row % 7}.5,{row % 5}.5,{row % 11}.5")];
+        _sites.Write("a.csv", ["heat,flow,power", "°C,l/s,kW", .. rows]);
+        _sites.Write("b.csv", ["heat,flow,power", $"{heat},l/s,{power}", .. rows]);
+    }
+
     private void WriteTurns(string column)
     {
         var start = new DateTime(2026, 3, 1, 0, 0, 0, DateTimeKind.Utc);

@@ -6,6 +6,9 @@ namespace FlameEdge.Models.Description;
 /// <summary>Compares the units of columns. Nothing is converted, and numbers without a unit fit any.</summary>
 internal static class ColumnUnits
 {
+    /// <summary>What to do about files that have a column in different units.</summary>
+    public const string Remedy = "Convert its values, and write the same unit in all files. Or ignore the column";
+
     /// <summary>True if two units differ by more than their spelling, as <c>°C</c> and <c>deg C</c> do not.</summary>
     public static bool Differ(string? learned, ReadOnlySpan<char> given) =>
         learned is not null && !given.IsEmpty && !given.SequenceEqual(learned) && Plain(learned) != Plain(given.ToString());
