@@ -160,8 +160,8 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             max_queued_bytes 268435456
             max_inflight_messages 64
 
-            # Without bridges, let readings with QoS 0 wait for an absent agent too.
-            #queue_qos0_messages true
+            # Readings with QoS 0 wait for an absent agent too.
+            upgrade_outgoing_qos true
 
             # Sessions and retained messages survive a restart.
             persistence true

@@ -48,6 +48,31 @@ public sealed class BridgeQueueTests
         Assert.Equal(["flameedge/fleet/_bridge/alive", Configuration, Alarm, Command], TopicsOf(atSite));
     }
 
+    [Fact]
+    public async Task A_reading_with_qos_0_waits_for_an_absent_agent_at_both_brokers()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var site = await StartAsync(fleet);
+        foreach (var broker in new[] { fleet, site.Broker })
+        {
+            var lasting = OptionsOf(broker).WithClientId("gw-1_sensors").WithCleanStart(false).WithSessionExpiryInterval(3600).Build();
+            using var agent = new MqttClientFactory().CreateMqttClient();
+            ConcurrentQueue<MqttApplicationMessage> heard = [];
+            Collect(agent, heard);
+            await agent.ConnectAsync(lasting, Stop);
+            await agent.SubscribeAsync("hall/#", MqttQualityOfServiceLevel.AtLeastOnce, Stop);
+            await agent.DisconnectAsync(cancellationToken: Stop);
+
+            using var sensor = await ConnectAsync(broker);
+            await sensor.PublishStringAsync("hall/leak", "true", MqttQualityOfServiceLevel.AtMostOnce, cancellationToken: Stop);
+            await sensor.PublishStringAsync("hall/last", "true", MqttQualityOfServiceLevel.AtLeastOnce, cancellationToken: Stop);
+            await agent.ConnectAsync(lasting, Stop);
+
+            await Eventually.HoldsAsync(() => TopicsOf(heard).Contains("hall/last"));
+            Assert.Equal(["hall/last", "hall/leak"], TopicsOf(heard));
+        }
+    }
+
     private static List<string> TopicsOf(IEnumerable<MqttApplicationMessage> messages) =>
         [.. messages.Select(static message => message.Topic).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
@@ -77,19 +102,25 @@ public sealed class BridgeQueueTests
     internal static async Task<IMqttClient> ListenAsync(Mosquitto broker, string filter, ConcurrentQueue<MqttApplicationMessage> heard)
     {
         var client = await ConnectAsync(broker);
+        Collect(client, heard);
+        await client.SubscribeAsync(filter, cancellationToken: Stop);
+        return client;
+    }
+
+    private static void Collect(IMqttClient client, ConcurrentQueue<MqttApplicationMessage> heard) =>
         client.ApplicationMessageReceivedAsync += arrived =>
         {
             heard.Enqueue(arrived.ApplicationMessage);
             return Task.CompletedTask;
         };
-        await client.SubscribeAsync(filter, cancellationToken: Stop);
-        return client;
-    }
+
+    private static MqttClientOptionsBuilder OptionsOf(Mosquitto broker) =>
+        new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port);
 
     private static async Task<IMqttClient> ConnectAsync(Mosquitto broker)
     {
         var client = new MqttClientFactory().CreateMqttClient();
-        await client.ConnectAsync(new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).Build(), Stop);
+        await client.ConnectAsync(OptionsOf(broker).Build(), Stop);
         return client;
     }
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Cli.Securing;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -12,6 +13,7 @@ public sealed class MosquittoFilesTests
         "persistence",
         "autosave_interval",
         "persistent_client_expiration",
+        "upgrade_outgoing_qos",
     ];
 
     [Theory]
@@ -23,6 +25,16 @@ public sealed class MosquittoFilesTests
 
         Assert.Equal(s_keys.Length, tested.Count);
         Assert.Equal(tested, LimitsOf(file));
+    }
+
+    [Fact]
+    public void So_has_the_file_of_fleet_init()
+    {
+        using var folder = new TemporaryFolder();
+
+        new MosquittoFolder(folder.Path, new("mqtts://localhost")).Write("", [], sensors: null, TextWriter.Null);
+
+        Assert.Equal(LimitsOf("brokers/mosquitto/mosquitto.conf"), LimitsOf(folder["mosquitto.conf"]));
     }
 
     private static List<string> LimitsOf(string file) =>
