@@ -15,6 +15,9 @@ public enum JobCommand
     /// <summary>Stops the job and deletes it with its checkpoint.</summary>
     Delete,
 
-    /// <summary>Returns to the job's previous model on all agents that use the model on live data.</summary>
+    /// <summary>
+    /// Returns to the job's previous model on all agents that use the model on live data. After an unfinished run, it takes back only
+    /// that run.
+    /// </summary>
     PreviousModel,
 }

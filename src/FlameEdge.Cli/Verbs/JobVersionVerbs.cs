@@ -10,12 +10,14 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>job revert</c> and <c>job accept</c>: an operator's decisions on the versions of a job.</summary>
 internal static class JobVersionVerbs
 {
+    private const string Previous = "previous";
+
     public static Command Revert() =>
         Create(
             "revert",
             "Go back one version of a job: for monitors, for job show --out, and for the next run.",
             "; JOB@VERSION withdraws that version, also the only one",
-            static name => name.Version is null ? "previous" : VersionDecision.Withdrawn
+            static name => name.Version is null ? Previous : VersionDecision.Withdrawn
         );
 
     public static Command Accept() =>
@@ -38,15 +40,16 @@ internal static class JobVersionVerbs
             {
                 var name = JobShowVerb.ReadName(parsed.GetRequiredValue(argument));
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var status = await VersionDecision.AskAsync(session, name, stateOf(name), cancellationToken);
-                Write(parsed.InvocationConfiguration.Output, status, asking.IsJson(parsed));
+                var state = stateOf(name);
+                var status = await VersionDecision.AskAsync(session, name, state, cancellationToken);
+                Write(parsed.InvocationConfiguration.Output, state, status, asking.IsJson(parsed));
                 return ExitCode.Ok;
             }
         );
         return verb;
     }
 
-    private static void Write(TextWriter output, JobStatus status, bool isJson)
+    private static void Write(TextWriter output, string state, JobStatus status, bool isJson)
     {
         if (!isJson && status.Withdrawn is { } withdrawn)
         {
@@ -56,6 +59,10 @@ internal static class JobVersionVerbs
                 : status.Trial?.Model is { } tried ? $"; no earlier version is left, so monitors take {tried} without a comparison"
                 : "; the job has no current version now";
             output.WriteLine($"{string.Join(", ", withdrawn)}: withdrawn{result}");
+        }
+        else if (!isJson && state == Previous)
+        {
+            output.WriteLine($"{status.Job}: only the unfinished run is taken back; monitors keep their model");
         }
 
         JobViews.WriteStatus(output, status, isJson);

@@ -69,7 +69,7 @@ internal sealed class JobRequests(
                 // A controller that has lost its state may have left the job's messages at the broker.
                 Delete(job);
                 break;
-            case "previous" when known is not null && VersionChanges.Revert(known.Record) is { } withdrawn:
+            case "previous" when known is not null && VersionChanges.Revert(known) is { } withdrawn:
                 RunNotes.NoteRevert(known.Record);
                 Answer(known.Record, request, now, withdrawn.Count > 0 ? withdrawn : null);
                 break;

@@ -126,17 +126,22 @@ internal static class VersionChanges
     }
 
     /// <summary>
-    /// Ends a trial, or withdraws the current version if an older one exists. Tools then also pass over an unfinished run.
+    /// Goes back one step: it passes over an unfinished run, or else ends a trial, or else withdraws the current version if an older
+    /// one exists.
     /// </summary>
     /// <returns>The names of the withdrawn versions; null if there is nothing to go back to.</returns>
-    public static List<string>? Revert(JobRecord record)
+    public static List<string>? Revert(JobLife life)
     {
+        var record = life.Record;
+        var results = record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record));
+        var isUnfinished = results.Exists(result => EndsUnfinished(life, result));
+
         // A group that has missed the last run keeps its version.
-        var inUse = record.Results.FindAll(result => !result.IsReplacedIn(record) && HasOlder(record, result));
+        var inUse = results.FindAll(result => !isUnfinished && !result.IsReplacedIn(record) && HasOlder(record, result));
         var serial = inUse.Max(static result => result.Newest?.Serial);
         var hasChanged = false;
         List<string> withdrawn = [];
-        foreach (var result in record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record)))
+        foreach (var result in results)
         {
             var isWithdrawn = inUse.Contains(result) && result.Newest?.Serial == serial;
             if (isWithdrawn && result.Newest is { } newest)
@@ -201,6 +206,11 @@ internal static class VersionChanges
         result.Versions.Remove(same);
         return true;
     }
+
+    // The result of a former graph can have an unfinished run that is older than the version in use.
+    private static bool EndsUnfinished(JobLife life, ResultRecord result) =>
+        result.Find(VersionState.Unfinished)?.Serial >= life.Record.Results.Max(static one => one.Newest?.Serial)
+        || (life.Record.Outcome is not null && !LeavesVersions(life) && result.Unfinished(life.Record) is not null);
 
     private static bool HasOlder(JobRecord record, ResultRecord result) =>
         result.Newest is { } newest

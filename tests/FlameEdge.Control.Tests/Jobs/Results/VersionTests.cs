@@ -75,6 +75,29 @@ public sealed class VersionTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    public void A_revert_takes_back_only_a_stopped_run_and_the_next_one_the_current_version(bool isSubmittedAgain)
+    {
+        Run(1);
+        Run(2);
+        _job.Send(ScriptedFleet.Job());
+        _job.Learn(3);
+        _job.Send("""{"state":"stopped"}""");
+        if (isSubmittedAgain)
+        {
+            _job.Send(ScriptedFleet.Job());
+        }
+
+        _job.Send(Revert);
+        Assert.Equal((Hash(2), "12 Current, 11 Accepted", Hash(12)), (Fetched, _job.Versions, _job.Offered("user")[0]));
+        Assert.Equal((null, null), (_job.Status.Refusal, _job.Status.Withdrawn));
+
+        _job.Send(Revert);
+        Assert.Equal((Hash(1), "12 Withdrawn, 11 Current"), (Fetched, _job.Versions));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
     public void A_revert_passes_over_a_stopped_run_to_the_only_version(bool isSubmittedAgain)
     {
         Run(1);

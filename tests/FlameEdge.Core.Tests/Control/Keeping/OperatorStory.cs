@@ -146,6 +146,12 @@ internal sealed class OperatorStory(SimulatedFleet fleet, FleetFaults faults, Ve
         var expected = usable.FindAll(version =>
             version.Time == last && older.Exists(one => (one.Group ?? version.Group) == (version.Group ?? one.Group))
         );
+        if (ledger.ListsUnfinished || (ledger.OffersCheckpoint && IsOver))
+        {
+            fleet.Ask("previous");
+            Assert.False(usable.Exists(one => ledger.Withdrawn.Contains(one.Predictor)), $"More than the unfinished run goes: {ledger}");
+        }
+
         fleet.Ask("previous");
         Assert.True(expected.TrueForAll(one => ledger.Withdrawn.Contains(one.Predictor)), $"The last run is not withdrawn: {ledger}");
         Assert.False(older.Exists(one => ledger.Withdrawn.Contains(one.Predictor)), $"An older run is withdrawn: {ledger}");

@@ -36,6 +36,12 @@ internal sealed class VersionLedger
     /// <summary>The versions of all results, the newest of each first. Each has the hash that its predictor has or will have.</summary>
     public IReadOnlyList<JobVersion> Versions { get; private set; } = [];
 
+    /// <summary>True if tools get a checkpoint that is no version: that of a run which is under way or unfinished.</summary>
+    public bool OffersCheckpoint { get; private set; }
+
+    /// <summary>True if the newest entry of a result that tools get is an unfinished run.</summary>
+    public bool ListsUnfinished { get; private set; }
+
     /// <summary>The predictors that are withdrawn, also those that the bound has removed.</summary>
     public HashSet<string?> Withdrawn { get; } = [];
 
@@ -78,6 +84,9 @@ internal sealed class VersionLedger
             .Where(static one => one.State != VersionState.Unfinished)
             .ToList()
             ?? [];
+        var offered = results?.Where(static result => result.HasModel).ToList() ?? [];
+        OffersCheckpoint = offered.Exists(static result => result.Versions.All(one => one.Checkpoint != result.Checkpoint));
+        ListsUnfinished = offered.Exists(static result => result.Versions is [{ State: VersionState.Unfinished }, ..]);
         var before = Versions;
         Versions = listed.ConvertAll(version =>
             version with
