@@ -104,10 +104,7 @@ internal sealed class ServiceSettings(string folder)
     {
         var stored = ValueOf("--notify-file");
         var knownHost = stored is not null && WebhookAddress.TryRead(stored, out var known, out _) ? known.Host : null;
-        var format =
-            notify.Address is { } other && other.Host != knownHost
-                ? Webhook.BetterFormatFor(other) ?? Webhook.FormatFor(other)
-                : ValueOf("--notify-format");
+        var format = notify.Address is { } other && other.Host != knownHost ? Webhook.FormatFor(other) : ValueOf("--notify-format");
         SetFile("--notify-file", notify.Address is { } address ? WriteText(next, "notify-file", address.OriginalString) : stored, next);
         SetFile("--heartbeat-file", notify.HeartbeatFile ?? ValueOf("--heartbeat-file"), next);
         Set("--notify-format", notify.Format ?? format);

@@ -94,7 +94,7 @@ internal sealed class NotifyArguments
         WebhookAddress.TryParse(text, out var address)
             ? address
             : throw new TopologyException(
-                "--notify needs an address that begins with https:// or http://, such as https://ntfy.sh/my-plant"
+                "--notify needs an address that begins with https:// or http://, such as a topic of ntfy with a long random name"
             );
 
     private static (string Path, Uri Address)? ReadFile(ParseResult parsed, Option<string?> option)

@@ -114,8 +114,8 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
             return before?.Format;
         }
 
-        var isChosen = known is null || before?.Format != Webhook.BetterFormatFor(known);
-        return Webhook.BetterFormatFor(address) ?? (isChosen && Webhook.FormatFor(address) == WebhookBody.Json ? before?.Format : null);
+        var isChosen = known is null || before?.Format != Webhook.FormatFor(known);
+        return isChosen && Webhook.FormatFor(address) == WebhookBody.Json ? before?.Format : null;
     }
 
     private JsonObject EntryOf(JsonObject settings, WebhookSettings? known)

@@ -16,7 +16,7 @@ internal sealed class HttpAttempt(string urlFile, GivenAddress? given, TimeProvi
     public Func<Uri, bool> IsTeams { get; init; } = static _ => false;
 
     /// <summary>What to do after a refusal.</summary>
-    public Func<Uri, string> AdviceFor { get; init; } = static _ => "check the address";
+    public string Advice { get; init; } = "check the address";
 
     /// <summary>Reads the address and sends a request. It throws only if it is cancelled.</summary>
     public async Task<WebhookOutcome> RunAsync(Func<Uri, HttpRequestMessage> requestTo, CancellationToken cancellationToken)
@@ -124,6 +124,6 @@ internal sealed class HttpAttempt(string urlFile, GivenAddress? given, TimeProvi
 
         var reason = response.IsSuccessStatusCode ? string.Empty : await ReasonOfAsync(response, address, cancellationToken);
         var cause = reason.Length == 0 ? status : $"{status}: {reason}";
-        return new(false, $"{address.Host} refuses the message ({cause}); {AdviceFor(address)}");
+        return new(false, $"{address.Host} refuses the message ({cause}); {Advice}");
     }
 }

@@ -6,24 +6,16 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
 {
     private static readonly string[] s_teamsDomains = [".api.powerplatform.com", ".logic.azure.com", ".webhook.office.com"];
 
-    /// <summary>The format of an address whose settings name none. It must not change, because receivers depend on it.</summary>
+    /// <summary>The format of an address whose settings name none.</summary>
     public static string FormatFor(Uri address) =>
-        address.Host switch
-        {
-            var host when host.StartsWith("ntfy", StringComparison.Ordinal) => WebhookBody.Text,
-            "hooks.slack.com" => WebhookBody.Slack,
-            var host when Array.Exists(s_teamsDomains, domain => host.EndsWith(domain, StringComparison.Ordinal)) => WebhookBody.Teams,
-            _ => WebhookBody.Json,
-        };
-
-    /// <summary>The format that suits a new address better than <see cref="FormatFor"/>; null if there is none.</summary>
-    public static string? BetterFormatFor(Uri address) =>
         address.Host switch
         {
             var host when host.StartsWith("ntfy", StringComparison.Ordinal) => WebhookBody.Ntfy,
             var host when host.StartsWith("gotify", StringComparison.Ordinal) => WebhookBody.Gotify,
             "discord.com" or "ptb.discord.com" or "canary.discord.com" or "discordapp.com" => WebhookBody.Discord,
-            _ => null,
+            "hooks.slack.com" => WebhookBody.Slack,
+            var host when Array.Exists(s_teamsDomains, domain => host.EndsWith(domain, StringComparison.Ordinal)) => WebhookBody.Teams,
+            _ => WebhookBody.Json,
         };
 
     /// <summary>Sends a test message in the name of an agent, with one attempt.</summary>
@@ -36,10 +28,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         var attempt = new HttpAttempt(settings.UrlFile, settings.Given, time)
         {
             IsTeams = address => settings.FormatAt(address) == WebhookBody.Teams,
-            AdviceFor = address =>
-                settings.FormatAt(address) == WebhookBody.Json && BetterFormatFor(address) is { } better
-                    ? $"check the address, and set the format '{better}'"
-                    : "check the address and the format",
+            Advice = "check the address and the format",
         };
         return attempt.RunAsync(address => RequestOf(message, address), cancellationToken);
     }

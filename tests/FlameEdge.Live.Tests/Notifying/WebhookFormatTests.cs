@@ -16,8 +16,10 @@ public sealed class WebhookFormatTests
     public static TheoryData<string> Formats => [.. WebhookBody.Formats];
 
     [Theory]
-    [InlineData("https://ntfy.sh/plant", "text")]
-    [InlineData("http://NTFY.plant.example:8080/plant", "text")]
+    [InlineData("https://ntfy.sh/plant", "ntfy")]
+    [InlineData("http://NTFY.plant.example:8080/plant", "ntfy")]
+    [InlineData("https://gotify.plant.example/message?token=x", "gotify")]
+    [InlineData("https://discord.com/api/webhooks/1/x", "discord")]
     [InlineData("https://hooks.slack.com/services/T/B/x", "slack")]
     [InlineData("https://default1.2.environment.api.powerplatform.com:443/powerautomate/x?sig=y", "teams")]
     [InlineData("https://prod-1.westeurope.logic.azure.com/workflows/x", "teams")]
