@@ -59,6 +59,7 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         var listener = members.SensorBroker is { } address ? new SensorListener(address, mosquitto) : null;
         listener?.RequireUsable(broker.Host);
         RequireItsBroker(authority);
+        var isNew = authority is null;
         authority ??= PrivateAuthority.Create(Of("identity"), TimeProvider.System);
         Put(Of(PolicyFile), PolicyText.With(File.Exists(Of(PolicyFile)) ? File.ReadAllText(Of(PolicyFile)) : null, controllers, operators));
         Certify(authority, Broker, isServer: true);
@@ -89,6 +90,13 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             $"{Path.GetFullPath(path)}: the broker, {names}. "
                 + $"Start each in its folder, the broker first; keep {Path.Combine(path, "identity")} to yourself"
         );
+        if (isNew)
+        {
+            output.WriteLine(
+                $"The certificates end in {lifetime.TotalDays:0} days, and nothing renews them by itself: "
+                    + "run `flame-edge identity renew` regularly, for example from cron"
+            );
+        }
     }
 
     private bool HasAuthority => File.Exists(Path.Combine(Of("identity"), "ca.pem"));

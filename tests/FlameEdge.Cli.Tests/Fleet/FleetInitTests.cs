@@ -26,6 +26,23 @@ public sealed class FleetInitTests : IDisposable
     }
 
     [Fact]
+    public async Task A_new_fleet_is_reminded_to_renew_its_certificates()
+    {
+        var outcome = await Outcome.OfAsync([
+            "fleet",
+            "init",
+            "--folder",
+            _folder["fleet"],
+            "--broker",
+            "mqtts://localhost",
+            "--agents",
+            "a",
+        ]);
+
+        Assert.Matches("end in 30 days.*flame-edge identity renew", outcome.Output);
+    }
+
+    [Fact]
     public async Task A_device_more_leaves_the_others_and_their_settings_as_they_are()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1", "--controllers", "boss");
