@@ -11,6 +11,7 @@ using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.State;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -21,6 +22,9 @@ namespace FlameEdge.Cli.Watching;
 internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
+
+    // If the other gateway needs longer to stop its controller, this one starts its own at the next check.
+    private static readonly TimeSpan s_handOver = TimeSpan.FromSeconds(5);
     private string? _reported;
 
     /// <summary>The webhook that gets the fleet's problems; null for none.</summary>
@@ -76,14 +80,16 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             Version = $"flame-edge {typeof(ControllerKeeper).Assembly.GetName().Version?.ToString(3)}",
         };
         var service = new ControllerService(mqtt.Copy(), options, loggers, time) { IsBesideAgent = true, PageUrl = Webhook?.Page };
-        await service.RunAsync(StartedAsync, WaitAsync, cancellationToken);
+        using var running = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await service.RunAsync(StartedAsync, WaitAsync, running.Token);
         cancellationToken.ThrowIfCancellationRequested();
+        Report("A gateway with jobs takes the controller over.");
 
         Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
             vote?.MarkConnected();
             Report("The controller runs here.");
-            return Task.FromResult<IAsyncDisposable?>(null);
+            return Task.FromResult<IAsyncDisposable?>(vote is null ? null : GiveWay(vote, controller, running));
         }
 
         Task WaitAsync(string why)
@@ -91,6 +97,19 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             Report(why);
             return Task.CompletedTask;
         }
+    }
+
+    // After a power cut at a broker that stores nothing, a gateway cannot know of jobs until the gateway that has them is back.
+    private TaskGroup GiveWay(ControllerVote vote, Controller controller, CancellationTokenSource running)
+    {
+        // A lost broker must not stop the controller, which reports the loss itself.
+        var work = new TaskGroup(static _ => { });
+        work.StartAndRestart(s_checkInterval, time, async stopping =>
+        {
+            await vote.UntilAskedAsync(token => controller.AskAsync(static (core, _) => core.Lives.Count == 0, token), stopping);
+            await running.CancelAsync();
+        });
+        return work;
     }
 
     // A gateway with jobs needs no vote, because the other gateways leave the controller to it.
@@ -138,7 +157,15 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             Stored = jobs.List(),
         };
         var isAnswering = choice.MayBeAlive && await session.IsControllerAnsweringAsync(cancellationToken);
-        return choice.Obstacle(isAnswering, await HasJobsAsync(cancellationToken));
+        var hasJobs = await HasJobsAsync(cancellationToken);
+        if (isAnswering && hasJobs)
+        {
+            await new ControllerVote(session.Bulletin, session.Self, time).AskForControllerAsync(cancellationToken);
+            await Task.Delay(s_handOver, time, cancellationToken);
+            isAnswering = await session.IsControllerAnsweringAsync(cancellationToken);
+        }
+
+        return choice.Obstacle(isAnswering, hasJobs);
     }
 
     private async Task<bool> HasJobsAsync(CancellationToken cancellationToken)

@@ -14,6 +14,7 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
 {
     private const string Candidate = "candidate";
     private const string Winner = "winner";
+    private const string HasJobs = "has-jobs";
 
     // A vote lasts until the candidate has received so many of its own messages, which usually takes 3 s. A timer could expire before a
     // slow gateway has received the messages of the others.
@@ -58,6 +59,15 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
     /// <summary>Records that this gateway's controller has connected, so that the announcement ends soon.</summary>
     public void MarkConnected() => _connected.TrySetResult();
 
+    /// <summary>Asks a gateway whose controller has no jobs to leave the controller to this one.</summary>
+    public Task AskForControllerAsync(CancellationToken cancellationToken) => PostAsync(HasJobs, cancellationToken);
+
+    /// <summary>Returns when a gateway with jobs asks for the controller, and <paramref name="mayGiveWay"/> allows it.</summary>
+    public async Task UntilAskedAsync(Func<CancellationToken, Task<bool>> mayGiveWay, CancellationToken cancellationToken) =>
+        await bulletin
+            .WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
+            .FirstAsync(async (notice, token) => WordOf(notice) == HasJobs && await mayGiveWay(token), cancellationToken);
+
     private async Task UntilStartedAsync(CancellationToken cancellationToken)
     {
         if (await Deadline.TryAsync(s_longestStart, time, _connected.Task.WaitAsync, cancellationToken))
@@ -90,11 +100,16 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
     // The message is not retained, so it is repeated for candidates that come later.
     private async Task AnnounceAsync(string word, CancellationToken cancellationToken)
     {
-        var json = FleetJson.Write(new FleetQuestion { Ask = word }, FleetJson.Default.FleetQuestion);
         while (true)
         {
-            await bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), json, cancellationToken);
+            await PostAsync(word, cancellationToken);
             await Task.Delay(s_repeat, time, cancellationToken);
         }
+    }
+
+    private Task PostAsync(string word, CancellationToken cancellationToken)
+    {
+        var json = FleetJson.Write(new FleetQuestion { Ask = word }, FleetJson.Default.FleetQuestion);
+        return bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), json, cancellationToken);
     }
 }

@@ -12,6 +12,9 @@ internal sealed record ControllerBirth
     /// <summary>Random name of this run.</summary>
     public required string Session { get; init; }
 
+    /// <summary>Random name of its state, which stays the same in all copies. Missing for a standby.</summary>
+    public string? Origin { get; init; }
+
     /// <summary><c>true</c> for a standby, whose epoch is 0. Missing otherwise.</summary>
     public bool? Standby { get; init; }
 

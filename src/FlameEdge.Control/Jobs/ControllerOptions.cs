@@ -63,4 +63,10 @@ public sealed class ControllerOptions
 
     /// <summary>The maximum number of agents with metrics of their own, such as their memory. Totals count all agents.</summary>
     public int MeasuredAgents { get; set; } = 1000;
+
+    /// <summary>True from when the controller finds that another has gone on with its state, until it takes over again.</summary>
+    internal bool HasSuccessor { get; set; }
+
+    /// <summary>True if the controller begins as a standby.</summary>
+    internal bool StandsBy => IsStandby || HasSuccessor;
 }

@@ -60,7 +60,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
                 await RunOnceAsync(started, wait, cancellationToken);
                 return;
             }
-            catch (ChannelException error) when (error.Fault == ChannelFault.Fenced && options.IsStandby)
+            catch (ChannelException error) when (error.Fault == ChannelFault.Fenced && options.StandsBy)
             {
                 // The standby uses a new connection, because the old connection would publish its tasks again after each reconnect.
                 await wait($"Another controller has taken over, so '{options.Name}' becomes a standby.");

@@ -47,7 +47,7 @@ internal sealed class ControllerCore
         ChannelMembers = new(this, options);
         Controllers = new(options);
         Former = new(this, _posted, options.Name);
-        IsStandby = options.IsStandby;
+        IsStandby = options.StandsBy;
         Monitors = new(Fleet);
         Offers = new(Fleet, Monitors, _jobs);
         Models = new(Fleet, Offers, _jobs);

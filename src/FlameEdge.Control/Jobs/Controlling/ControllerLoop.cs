@@ -53,7 +53,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     /// <inheritdoc cref="Controller.RunAsync"/>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await (_parts.Options.IsStandby ? StandByAsync(cancellationToken) : BeginAsync(cancellationToken));
+        await (_parts.Options.StandsBy ? StandByAsync(cancellationToken) : BeginAsync(cancellationToken));
         await SettleAsync(cancellationToken);
         Core.CatchUpWithFleet(Inbox.Now);
         _work.StartVital(_parts.Outbox.RunAsync);
@@ -80,6 +80,20 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await LoadAsync(cancellationToken);
         _listener.Start();
         await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+        RequireNoSuccessor();
+    }
+
+    // A claim would replace the successor's newer jobs, and then its copy, by this older state.
+    private void RequireNoSuccessor()
+    {
+        if (Core.Controllers.Active is { Origin: { } origin } other && origin == Core.Origin && other.Epoch > Core.Claims.Stored)
+        {
+            _parts.Options.HasSuccessor = true;
+            throw new ChannelException($"controller '{other.Controller}' has gone on with this controller's state")
+            {
+                Fault = ChannelFault.Fenced,
+            };
+        }
     }
 
     // A standby watches the fleet all the time, so a lease counts from when the standby saw the agent go offline.
@@ -87,6 +101,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     {
         _listener.Start();
         await new StandbyWait(_parts, _channels).RunAsync(cancellationToken);
+        _parts.Options.HasSuccessor = false;
         await LoadAsync(cancellationToken);
         Core.Intake.EndStandby(Inbox.Now);
     }

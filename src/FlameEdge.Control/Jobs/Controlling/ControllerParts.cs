@@ -52,6 +52,7 @@ internal sealed record ControllerParts(
             Controller = Options.Name,
             Epoch = Core.Epoch,
             Session = Options.Session,
+            Origin = Core.Origin,
             Version = Options.Version,
             Protocol = Protocol.Number,
         };

@@ -15,12 +15,14 @@ internal sealed class EpochClaims
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(10);
     private const int MaxRanges = 32;
 
-    private long _remembered;
     private BulletinTopic? _sourceToCheck;
     private TimeSpan? _checkedAt;
 
     /// <summary>The epoch in the controller's messages; 0 before it has claimed one.</summary>
     public long Epoch { get; private set; }
+
+    /// <summary>The epoch with which the state was last written.</summary>
+    public long Stored { get; private set; }
 
     /// <summary>The highest epoch that was received or stored.</summary>
     public long Highest { get; private set; }
@@ -39,15 +41,15 @@ internal sealed class EpochClaims
     /// </summary>
     public void Load(long stored)
     {
-        _remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
-        Highest = Math.Max(Highest, _remembered);
+        Stored = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
+        Highest = Math.Max(Highest, Stored);
     }
 
     /// <summary>Claims the next epoch.</summary>
     public void Claim()
     {
-        var next = _remembered + 1;
-        Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
+        var next = Stored + 1;
+        Epoch = Highest = Stored = Math.Min(Math.Min(Highest, Stored + LargestStep), NoticeValues.Largest - 1) + 1;
         NoteOthers(next, Epoch - 1);
     }
 

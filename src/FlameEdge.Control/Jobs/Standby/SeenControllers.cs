@@ -33,10 +33,13 @@ internal sealed class SeenControllers(ControllerOptions options)
         _births.Values.Where(birth => birth.Standby is true && _echoedAt.ContainsKey(birth.Controller));
 
     /// <summary>True once a standby has announced itself, or the active controller was named for tools.</summary>
-    public bool IsPaired { get; set; } = options.IsStandby;
+    public bool IsPaired { get; set; } = options.StandsBy;
 
     /// <summary>True if a standby waits for an echo.</summary>
     public bool OwesEcho { get; set; }
+
+    /// <summary>True once an active controller has sent an echo. Its birth message stays at the broker when it is gone.</summary>
+    public bool HasActiveAnswered { get; private set; }
 
     /// <summary>Records a birth message whose sender has been checked.</summary>
     public void Take(ControllerBirth birth, TimeSpan now)
@@ -71,6 +74,7 @@ internal sealed class SeenControllers(ControllerOptions options)
         {
             _echoedAt[name] = now;
             OwesEcho |= birth.Standby is true;
+            HasActiveAnswered |= birth.Standby is not true;
         }
     }
 

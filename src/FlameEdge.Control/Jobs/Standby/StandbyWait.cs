@@ -61,7 +61,7 @@ internal sealed class StandbyWait
             _fetcher.Want(Others.Active?.Copy);
             if (Others.IsActiveSilent(Now))
             {
-                if (HasNewestState)
+                if (HasNewestState || IsSuccessorGone)
                 {
                     return true;
                 }
@@ -91,6 +91,9 @@ internal sealed class StandbyWait
     private bool HasNewestState =>
         _copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven)
         || (Others.Active is { } active && active.Controller == _fetcher.Source && active.Epoch >= _parts.Core.Claims.Proven);
+
+    // A start without --standby is how people go on with an older state when the newer one is lost.
+    private bool IsSuccessorGone => !_parts.Options.IsStandby && !Others.HasActiveAnswered;
 
     private async Task ReadAsync(CancellationToken cancellationToken)
     {
