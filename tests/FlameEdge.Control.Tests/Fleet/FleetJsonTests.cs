@@ -405,13 +405,16 @@ public sealed class FleetJsonTests
                     Controller = "c",
                     Epoch = 2,
                     Session = "s",
+                    Origin = "o",
                     Standby = true,
                     Copy = "h",
                     Version = "v",
                     Protocol = 7,
                     Notify = [s_webhook],
                 },
-                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v","protocol":7,""" + WebhookJson + "}",
+                """{"controller":"c","epoch":2,"session":"s","origin":"o","standby":true,"copy":"h","version":"v","protocol":7,"""
+                    + WebhookJson
+                    + "}",
                 """{"controller":"c","epoch":2,"session":"s"}"""
             },
             {
