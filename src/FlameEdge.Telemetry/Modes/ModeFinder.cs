@@ -16,9 +16,6 @@ internal static class ModeFinder
     // after a drift, reach 1.7.
     private const double Apart = 6;
 
-    // The resolution of sensors, as a fraction of a value. Two adjacent readings are not two modes.
-    private const double Resolution = 1e-3;
-
     /// <summary>A mode has at least this share of the windows. Anything rarer is noise or a fault.</summary>
     public const double LeastPart = 0.05;
 
@@ -29,17 +26,18 @@ internal static class ModeFinder
     /// <returns>For each mode the indices of its windows, in no order, and its <see cref="Columns"/>.</returns>
     public static IReadOnlyList<(int[] Rows, float[][] Columns)> Find(IReadOnlyList<float[]> rows, int valueCount, int most, int fewest = 2)
     {
-        var least = Math.Max(fewest, (int)Math.Ceiling(LeastPart * rows.Count));
-        var groups = new List<Group> { new(SortedColumn.Of(rows, valueCount), [.. Enumerable.Range(0, rows.Count)], least) };
+        float[][] windows = [.. rows];
+        var search = new CutSearch(rows.Count, least: Math.Max(fewest, (int)Math.Ceiling(LeastPart * rows.Count)));
+        var groups = new List<Group> { new(windows, valueCount, search, [.. Enumerable.Range(0, rows.Count)], parent: null) };
         Group[] apart = [.. groups];
 
         // With three modes in a row, the first cut leaves two in one wide half. So the cuts continue, and the groups are judged after each
         // cut.
-        while (groups.Count < most && groups.MaxBy(group => group.Cut.Distance) is { } widest && widest.Cut.Distance > 0)
+        while (MayComeApart(groups, most) && groups.MaxBy(static group => group.Cut.Distance) is { Cut.Distance: > 0 } widest)
         {
             groups.Remove(widest);
-            groups.AddRange(widest.Halves(rows.Count));
-            if (AreApart(groups))
+            groups.AddRange(widest.Halves());
+            if (PairsOf(groups).All(AreApart))
             {
                 apart = [.. groups];
             }
@@ -48,147 +46,83 @@ internal static class ModeFinder
         return [.. apart.Select(static group => (group.Rows, group.Numbers))];
     }
 
-    // True if every two groups differ clearly in some value.
-    private static bool AreApart(List<Group> groups) =>
-        groups
-            .Index()
-            .All(first =>
-                groups
-                    .Take(first.Index)
-                    .All(second =>
-                        first
-                            .Item.Spreads.Zip(second.Spreads)
-                            .Any(pair =>
-                                Math.Abs(pair.First.Mean - pair.Second.Mean)
-                                > Apart * (pair.First.Deviation + pair.Second.Deviation + (Resolution * Math.Abs(pair.First.Mean)))
-                            )
-                    )
-            );
-
     /// <summary>Returns a sorted column of numbers for each value of the windows, without missing numbers.</summary>
     public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount) =>
-        Array.ConvertAll(SortedColumn.Of(rows, valueCount), static column => column.Numbers);
+        Array.ConvertAll(Sorted([.. rows], valueCount), static column => column.Numbers);
 
-    // The best place to cut a column in two, if it beats the best so far. The windows that miss the value belong to neither half.
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static Cut Best(float[] column, int value, int rowCount, int least, Cut best)
+    private static SortedColumn[] Sorted(float[][] windows, int valueCount) =>
+        [.. Enumerable.Range(0, valueCount).Select(value => SortedColumn.Of(windows, value))];
+
+    // The last cut changes only one group, so the others must be apart before it.
+    private static bool MayComeApart(List<Group> groups, int most) =>
+        groups.Count < most && (groups.Count < Math.Max(3, most - 1) || PairsOf(groups).Any(AreApart));
+
+    private static IEnumerable<(Group Later, Group Earlier)> PairsOf(List<Group> groups) =>
+        groups.SelectMany((later, at) => groups.Take(at).Select(earlier => (later, earlier)));
+
+    // True if two groups differ clearly in some value.
+    private static bool AreApart((Group Later, Group Earlier) pair) =>
+        pair
+            .Later.Spreads.Zip(pair.Earlier.Spreads)
+            .Any(static both =>
+                Math.Abs(both.First.Mean - both.Second.Mean)
+                > Apart * (both.First.Deviation + both.Second.Deviation + (Spread.Resolution * Math.Abs(both.First.Mean)))
+            );
+
+    // Most groups are rejected by their spreads, so their columns are made only on demand.
+    private sealed class Group(float[][] windows, int valueCount, CutSearch search, int[] members, Group? parent)
     {
-        if (rowCount - column.Length > LeastPart * rowCount || column.Length < 2 * least)
-        {
-            return best;
-        }
-
-        // Work relative to the median, because the squares of large numbers would swallow a small deviation.
-        double middle = column[column.Length / 2];
-        var sum = 0.0;
-        var squares = 0.0;
-        foreach (var number in column)
-        {
-            sum += number - middle;
-            squares += (number - middle) * (number - middle);
-        }
-
-        var lowSum = 0.0;
-        var lowSquares = 0.0;
-        for (var low = 1; low <= column.Length - least; low++)
-        {
-            var step = column[low - 1] - middle;
-            lowSum += step;
-            lowSquares += step * step;
-            if (
-                low >= least
-                && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares))
-                && column[low] > column[low - 1]
-            )
-            {
-                var below = Spread(low, lowSum, lowSquares);
-                var above = Spread(column.Length - low, sum - lowSum, squares - lowSquares);
-                var distance = (above.Mean - below.Mean) / (below.Deviation + above.Deviation + (Resolution * Math.Abs(middle)));
-                if (distance > best.Distance)
-                {
-                    best = new(value, column[low - 1], distance);
-                }
-            }
-        }
-
-        return best;
-    }
-
-    // Rules out most cuts without a division or a root. All terms are multiplied by the squares of both counts. The square of the sum of
-    // two deviations is at least the larger variance plus three times the smaller one.
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool MayBeat(
-        double distance,
-        (double Count, double Sum, double Squares) low,
-        (double Count, double Sum, double Squares) high
-    )
-    {
-        var apart = (high.Sum * low.Count) - (low.Sum * high.Count);
-        var below = ((low.Squares * low.Count) - (low.Sum * low.Sum)) * high.Count * high.Count;
-        var above = ((high.Squares * high.Count) - (high.Sum * high.Sum)) * low.Count * low.Count;
-        return apart * apart >= distance * distance * (below + above + (2 * double.MinNative(below, above)));
-    }
-
-    private static (double Mean, double Deviation) SpreadOf(float[] column)
-    {
-        var sum = 0.0;
-        var squares = 0.0;
-        foreach (var number in column)
-        {
-            sum += number;
-        }
-
-        var mean = sum / column.Length;
-        foreach (var number in column)
-        {
-            squares += (number - mean) * (number - mean);
-        }
-
-        return (mean, Math.Sqrt(squares / column.Length));
-    }
-
-    private static (double Mean, double Deviation) Spread(int count, double sum, double squares)
-    {
-        var mean = sum / count;
-        return (mean, Math.Sqrt(Math.Max(0, (squares / count) - (mean * mean))));
-    }
-
-    // A value of the windows, the highest number of the lower half, and how far the halves are apart.
-    private readonly record struct Cut(int Value, float At, double Distance);
-
-    private sealed class Group(SortedColumn[] columns, int[] members, int least)
-    {
-        private Cut? _cut;
+        private CutSearch.Cut? _cut;
 
         public int[] Rows => members;
 
-        public float[][] Numbers => Array.ConvertAll(columns, static column => column.Numbers);
+        public float[][] Numbers => Array.ConvertAll(Columns, static column => column.Numbers);
 
-        public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(columns, static column => SpreadOf(column.Numbers));
+        public Spread[] Spreads => field ??= FindSpreads();
 
-        public Cut Cut =>
-            _cut ??= columns
-                .Index()
-                .Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, members.Length, least, best));
+        public CutSearch.Cut Cut => _cut ??= search.Best(Columns, members.Length);
 
-        public Group[] Halves(int rowCount)
+        private SortedColumn[] Columns => field ??= parent is null ? Sorted(windows, valueCount) : PartOf(parent.Columns);
+
+        public Group[] Halves()
         {
-            var (numbers, rows) = columns[Cut.Value];
-            var at = Cut.At;
-            var low = Array.FindIndex(numbers, number => number > at);
-            return [Part(rows.AsSpan(..low), rowCount), Part(rows.AsSpan(low..), rowCount)];
+            var (numbers, rows) = Columns[Cut.Value];
+            var low = numbers.AsSpan().LastIndexOf(Cut.At) + 1;
+            return [new(windows, valueCount, search, rows[..low], this), new(windows, valueCount, search, rows[low..], this)];
         }
 
-        private Group Part(ReadOnlySpan<int> rows, int rowCount)
+        private SortedColumn[] PartOf(SortedColumn[] columns)
         {
-            var isKept = new byte[rowCount];
-            var kept = rows.Length;
-            foreach (var row in rows)
+            var isKept = new byte[windows.Length];
+            foreach (var row in members)
             {
                 isKept[row] = 1;
             }
 
-            return new(Array.ConvertAll(columns, column => column.Part(isKept, kept)), rows.ToArray(), least);
+            return Array.ConvertAll(columns, column => column.Part(isKept, members.Length));
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+        private Spread[] FindSpreads()
+        {
+            var sums = new (int Count, double Sum, double Squares)[valueCount];
+            foreach (var row in members)
+            {
+                var window = windows[row].AsSpan(0, sums.Length);
+                for (var value = 0; value < window.Length; value++)
+                {
+                    if (float.IsFinite(window[value]))
+                    {
+                        double number = window[value];
+                        ref var one = ref sums[value];
+                        one.Count++;
+                        one.Sum += number;
+                        one.Squares += number * number;
+                    }
+                }
+            }
+
+            return Array.ConvertAll(sums, static one => Spread.Of(one.Count, one.Sum, one.Squares));
         }
     }
 }
