@@ -30,6 +30,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     private static readonly Check[] s_small = [Check.Record, Check.Jump, Check.Clock, Check.Range];
 
     private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Count);
+    private readonly TimeSpan _slowFrom = settings.RaiseAfter * SlowPart;
     private int _windowsAbove;
     private bool _isResting;
 
@@ -37,7 +38,8 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     public LevelKeeper? Levels { get; set; }
 
     /// <summary>The highest score of the last window as a fraction of its limit; null while that is not known.</summary>
-    public double? OfLimit => HighestOf(s_all) is not double.NaN and var highest ? highest : null;
+    public double? OfLimit =>
+        HighestOf(s_all, above: double.NegativeInfinity) is > double.NegativeInfinity and var highest ? highest : null;
 
     /// <summary>True while a check is on or may be about to go on.</summary>
     public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || HasShifted;
@@ -49,7 +51,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     public bool IsBeyondRange => _ofLimit[(int)Check.Range] > 1;
 
     /// <summary>True if the device's windows are so far apart that one window is enough for an alarm.</summary>
-    public bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;
+    public bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= _slowFrom;
 
     private DailyChecks? Daily => Levels?.Checks;
 
@@ -98,7 +100,8 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     {
         for (var check = Check.Stuck; check <= Check.Range; check++)
         {
-            alarms.Update(check, ShareOf(check) > (alarms[check].IsOn ? EndOf(check) : BeginningOf(check)), pace.Step, now);
+            var isAbove = _ofLimit[(int)check] > (alarms.On.Has(check) ? EndOf(check) : BeginningOf(check));
+            alarms.Update(check, isAbove && Counts(check), pace.Step, now);
         }
     }
 
@@ -111,7 +114,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     // A habit begins no alarm, and ends none. On a device that wanders, chance makes too many habits.
     private void ExcuseHabit(in Moment moment)
     {
-        var highest = HighestOf(s_brief);
+        var highest = HighestOf(s_brief, above: SlowEnd);
         if (highest > SlowEnd && Daily?.IsHabit(highest, moment) == true && !alarms.IsOn)
         {
             foreach (var check in s_brief)
@@ -139,19 +142,18 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         }
     }
 
-    private double HighestOf(Check[] checks)
+    private double HighestOf(Check[] checks, double above)
     {
-        var highest = double.NaN;
+        var highest = above;
         foreach (var check in checks)
         {
-            highest = double.MaxNumber(highest, ShareOf(check));
+            highest = _ofLimit[(int)check] > highest && Counts(check) ? _ofLimit[(int)check] : highest;
         }
 
         return highest;
     }
 
-    private double ShareOf(Check check) =>
-        settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;
+    private bool Counts(Check check) => settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount());
 
     // A shifted level confirms `range`. Otherwise chance would decide whether a lasting fault at its limit is found.
     private double BeginningOf(Check check) => check == Check.Range && HasLastingShift ? SlowEnd : 1;
@@ -170,7 +172,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
 
         // A fault that returns after a rest has lasted. The other checks may have learned it, and cannot confirm it then.
         var hasReturned = _isResting && _ofLimit[(int)Check.Range] > UsualBehaviour.GrossLimits;
-        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || HasLastingShift || isBetweenModes || hasReturned)
+        if (!IsSlow || Daily is null || alarms.IsOn || HasLastingShift || isBetweenModes || hasReturned)
         {
             return true;
         }
@@ -178,7 +180,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         var isAlone = true;
         for (var check = Check.Stuck; check < Check.Range; check++)
         {
-            if (alarms[check].IsOn || ShareOf(check) > 1)
+            if (_ofLimit[(int)check] > 1 && settings.Checks.Has(check))
             {
                 return true;
             }

@@ -7,11 +7,17 @@ internal sealed class CheckAlarms
     private const int ClearWindows = 12;
     private static readonly TimeSpan s_soonestClear = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_latestClear = TimeSpan.FromHours(1);
+    private static readonly HeldState s_off = new(TimeSpan.Zero, TimeSpan.Zero);
     private readonly DetectorSettings _settings;
-    private readonly HeldState[] _states = new HeldState[CheckSet.Count];
+
+    // Most checks of a large fleet have never had a cause, so a check gets a state of its own only with its first one.
+    private HeldState?[]? _states;
 
     // The checks that were on when the values stopped.
     private CheckMemory[] _suspended = [];
+
+    // The checks that are about to go on or off. Each window asks several times, and nearly always there are none.
+    private CheckSet _changing;
 
     /// <param name="settings">How long a cause must last to raise an alarm, and be absent to clear it.</param>
     /// <param name="memory">The state that an earlier run stored.</param>
@@ -25,50 +31,41 @@ internal sealed class CheckAlarms
     public bool IsOn => On.Bits != 0;
 
     /// <summary>True if any check is on or about to go on.</summary>
-    public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsConditionMet);
+    public bool IsInDoubt => (On.Bits | _changing.Bits) != 0;
 
     /// <summary>True if the last window keeps no check on, and turns none on.</summary>
-    public bool IsEnding => !Array.Exists(_states, static state => state.IsConditionMet);
+    public bool IsEnding => On.Bits == _changing.Bits;
 
     /// <summary>True while checks wait for the first window after a silence.</summary>
     public bool IsSuspended => _suspended.Length > 0;
 
     /// <summary>The earliest time at which the cause of an active check began; null if all checks are off.</summary>
-    public TimeSpan? Since => _states.Min(static state => state.Since);
+    public TimeSpan? Since => IsOn ? Earliest(static state => state.Since) : null;
 
     /// <summary>The earliest time at which a pending change of a check began; null if no check is about to go on or off.</summary>
-    public TimeSpan? ChangingSince
-    {
-        get
-        {
-            TimeSpan? earliest = null;
-            foreach (var state in _states)
-            {
-                if (earliest is null || state.ChangingSince < earliest)
-                {
-                    earliest = state.ChangingSince;
-                }
-            }
-
-            return earliest;
-        }
-    }
+    public TimeSpan? ChangingSince => _changing.Bits == 0 ? null : Earliest(static state => state.ChangingSince);
 
     /// <summary>When the next check goes on or off without a further window; null if none does.</summary>
-    public TimeSpan? ChangesAt => ChangingSince is null ? null : _states.Min(static state => state.ChangesAt);
+    public TimeSpan? ChangesAt => _changing.Bits == 0 ? null : Earliest(static state => state.ChangesAt);
 
     /// <summary>The checks that are on.</summary>
     public CheckSet On { get; private set; }
 
-    /// <summary>The state of one check.</summary>
-    public HeldState this[Check check] => _states[(int)check];
+    /// <summary>The state of one check. Only this class may change it.</summary>
+    public HeldState this[Check check] => _states?[(int)check] ?? s_off;
 
     /// <summary>Records whether a check's cause is present now. <paramref name="step"/> is the usual time between windows.</summary>
     public void Update(Check check, bool isConditionMet, TimeSpan step, TimeSpan now)
     {
-        var state = this[check];
+        if (!isConditionMet && !On.Has(check) && !_changing.Has(check))
+        {
+            return;
+        }
+
+        var state = _states?[(int)check] ?? Open(check, null, now);
         state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, s_soonestClear.Ticks, s_latestClear.Ticks));
-        On = On.With(check, state.Update(isConditionMet, now));
+        state.Update(isConditionMet, now);
+        Note(check);
     }
 
     /// <summary>Turns all checks off until <see cref="Resume"/>, because the device's values have stopped.</summary>
@@ -106,12 +103,36 @@ internal sealed class CheckAlarms
 
     private void Restore(IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {
-        for (var check = 0; check < _states.Length; check++)
+        _states = null;
+        for (var check = Check.Stuck; check <= Check.Range; check++)
         {
-            var name = CheckSet.KeyOf((Check)check);
-            var held = _settings.Checks.Has((Check)check) ? memory.FirstOrDefault(known => known.Check == name)?.Held : null;
-            _states[check] = HeldState.Of(_settings.RaiseAfter, s_soonestClear, held, now);
-            On = On.With((Check)check, _states[check].IsOn);
+            var name = CheckSet.KeyOf(check);
+            if (_settings.Checks.Has(check) && memory.FirstOrDefault(known => known.Check == name)?.Held is { } held)
+            {
+                Open(check, held, now);
+            }
+
+            Note(check);
         }
+    }
+
+    private HeldState Open(Check check, HeldMemory? held, TimeSpan now) =>
+        (_states ??= new HeldState?[CheckSet.Count])[(int)check] = HeldState.Of(_settings.RaiseAfter, s_soonestClear, held, now);
+
+    private void Note(Check check)
+    {
+        On = On.With(check, this[check].IsOn);
+        _changing = _changing.With(check, this[check].ChangingSince is not null);
+    }
+
+    private TimeSpan? Earliest(Func<HeldState, TimeSpan?> timeOf)
+    {
+        TimeSpan? earliest = null;
+        foreach (var state in _states ?? [])
+        {
+            earliest = state is not null && timeOf(state) is var time && (earliest is null || time < earliest) ? time : earliest;
+        }
+
+        return earliest;
     }
 }

@@ -66,7 +66,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
             Levels?.Wandering.NoteAlarm(Age);
         }
 
-        _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
+        _isLasting = alarms.IsOn && now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
     }
 
     private Moment MomentOf(TimeSpan age, DateTimeOffset utc, WindowFacts facts)

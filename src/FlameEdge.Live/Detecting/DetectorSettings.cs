@@ -7,7 +7,15 @@ internal sealed record DetectorSettings
     public double FalseAlarmsPerWeek { get; init; } = 1;
 
     /// <summary>The length of a day. Each day contributes its highest score to the limit.</summary>
-    public TimeSpan Day { get; init; } = TimeSpan.FromDays(1);
+    public TimeSpan Day
+    {
+        get;
+        init
+        {
+            field = value;
+            Hour = value / TimeSpan.HoursPerDay;
+        }
+    } = TimeSpan.FromDays(1);
 
     /// <summary>How long a score must last before it raises an alarm; a shorter one does not count for the limit either.</summary>
     public TimeSpan RaiseAfter { get; init; } = TimeSpan.FromSeconds(30);
@@ -19,7 +27,7 @@ internal sealed record DetectorSettings
     public double UsualPart { get; init; } = 0.94;
 
     /// <summary>The part of <see cref="Day"/> that counts as an hour.</summary>
-    public TimeSpan Hour => Day / TimeSpan.HoursPerDay;
+    public TimeSpan Hour { get; private init; } = TimeSpan.FromHours(1);
 
     /// <summary>How long a cause must be over before its check goes off; null to follow the time between windows.</summary>
     public TimeSpan? ClearAfter { get; init; }
@@ -32,4 +40,7 @@ internal sealed record DetectorSettings
 
     /// <summary>True if <see cref="Check.Relation"/> also compares a device with the others of its dataset.</summary>
     public bool HasPeers { get; init; }
+
+    /// <summary>The same settings with every check.</summary>
+    public DetectorSettings WithAllChecks() => Checks == CheckSet.All ? this : this with { Checks = CheckSet.All };
 }

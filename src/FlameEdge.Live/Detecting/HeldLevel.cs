@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>
@@ -10,6 +12,8 @@ internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
 {
     // A rising score is tracked in this many steps of time. Finer steps would only cost memory.
     private const int Steps = 32;
+
+    private readonly TimeSpan _step = time / Steps;
 
     // Each level with the time since which the score has been at least that high. Both are ascending.
     private readonly List<(TimeSpan Since, double Level)> _levels =
@@ -26,26 +30,30 @@ internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
     /// <summary>Records the current score, and returns the level held until now; 0 if none has lasted long enough.</summary>
     public double Update(double score, TimeSpan now)
     {
-        var held = _levels.Count - 1;
-        while (held >= 0 && now - _levels[held].Since < time)
+        var levels = CollectionsMarshal.AsSpan(_levels);
+        var held = levels.Length - 1;
+        while (held >= 0 && now - levels[held].Since < time)
         {
             held--;
         }
 
-        var level = held < 0 ? 0 : _levels[held].Level;
-        if (held > 0)
-        {
-            _levels.RemoveRange(0, held);
-        }
-
+        var level = held < 0 ? 0 : levels[held].Level;
+        var first = Math.Max(held, 0);
+        var end = levels.Length;
         var since = now;
-        while (_levels.Count > 0 && _levels[^1].Level >= score)
+        while (end > first && levels[end - 1].Level >= score)
         {
-            since = _levels[^1].Since;
-            _levels.RemoveAt(_levels.Count - 1);
+            since = levels[--end].Since;
         }
 
-        if (_levels.Count == 0 || since - _levels[^1].Since >= time / Steps)
+        var isStep = end == first || since - levels[end - 1].Since >= _step;
+        for (var at = first; at < end && first > 0; at++)
+        {
+            levels[at - first] = levels[at];
+        }
+
+        CollectionsMarshal.SetCount(_levels, end - first);
+        if (isStep)
         {
             _levels.Add((since, score));
         }

@@ -97,10 +97,12 @@ internal sealed record OperatingMode
     public double? Score(ReadOnlySpan<float> window)
     {
         var score = -1.0;
-        for (var value = 0; value < Math.Min(window.Length, Lows.Length); value++)
+        var lows = Lows.AsSpan(0, Math.Min(window.Length, Lows.Length));
+        var highs = Highs.AsSpan(0, lows.Length);
+        for (var value = 0; value < lows.Length; value++)
         {
-            double low = Lows[value],
-                high = Highs[value];
+            double low = lows[value],
+                high = highs[value];
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
             if (distance > score)
             {
@@ -150,7 +152,13 @@ internal sealed record OperatingMode
 
         // Rare daily events, such as an opening door, lie outside the range. A part of the deviation widens the range, so that their scores
         // do not hide all other values.
-        var deviation = Math.Sqrt(column.Average(number => (number - middle) * (number - middle)));
+        var squares = 0.0;
+        foreach (var number in column)
+        {
+            squares += (number - middle) * (number - middle);
+        }
+
+        var deviation = Math.Sqrt(squares / column.Length);
         var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), SensorStep.Near(middle));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
     }

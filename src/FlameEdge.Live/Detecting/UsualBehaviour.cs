@@ -121,7 +121,13 @@ internal sealed class UsualBehaviour
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
-            Fit(WithoutFaults([.. Enumerable.Range(0, (rows.Count + step - 1) / step).Select(at => rows[at * step].Values)]));
+            var windows = new List<float[]>((rows.Count + step - 1) / step);
+            for (var at = 0; at < rows.Count; at += step)
+            {
+                windows.Add(rows[at].Values);
+            }
+
+            Fit(WithoutFaults(windows));
         }
 
         if (Days.IsToSettle(age))
@@ -237,8 +243,14 @@ internal sealed class UsualBehaviour
     private List<float[]> WithoutFaults(List<float[]> windows)
     {
         var isGross = windows.ConvertAll(IsGross);
-        var stretches = isGross.Where((gross, at) => gross && (at == 0 || !isGross[at - 1])).Count();
-        return stretches == 1 ? [.. windows.Where((_, at) => !isGross[at])] : windows;
+        var first = isGross.IndexOf(true);
+        var count = isGross.LastIndexOf(true) + 1 - first;
+        if (first >= 0 && isGross.IndexOf(false, first, count) < 0)
+        {
+            windows.RemoveRange(first, count);
+        }
+
+        return windows;
     }
 
     private OperatingMode Likest(ReadOnlySpan<float> window, OperatingMode nearest)

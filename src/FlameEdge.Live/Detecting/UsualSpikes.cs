@@ -31,6 +31,9 @@ internal sealed class UsualSpikes(int count, DetectorSettings settings)
     private readonly float[] _window = new float[count];
     private int _windows;
 
+    /// <summary>False if <see cref="Without"/> changes no window.</summary>
+    public bool HasSeenAny => Array.Exists(_lastSpikes, static spike => spike != 0);
+
     /// <summary>The window with NaN for its usual spikes. It is valid until the next call.</summary>
     /// <param name="age">How long the device has been watched.</param>
     public ReadOnlySpan<float> Take(ReadOnlySpan<float> window, TimeSpan age)

@@ -6,7 +6,7 @@ internal sealed class WindowPace
     private const int MaxGaps = 15;
 
     // A gap of more than this many steps is a break.
-    private const double LongestGap = 2;
+    private const int LongestGap = 2;
 
     // Windows of one message, or of one backlog, arrive together.
     private static readonly TimeSpan s_together = TimeSpan.FromMilliseconds(100);
@@ -42,12 +42,18 @@ internal sealed class WindowPace
         }
 
         Add(passed);
-        return passed > Step * LongestGap ? Step : passed;
+        return passed.Ticks > Step.Ticks * LongestGap ? Step : passed;
     }
 
     private void Add(TimeSpan gap)
     {
-        _gaps[_count++ % MaxGaps] = gap.Ticks;
+        ref var oldest = ref _gaps[_count++ % MaxGaps];
+        if (oldest == gap.Ticks)
+        {
+            return;
+        }
+
+        oldest = gap.Ticks;
         Span<long> sorted = stackalloc long[(int)Math.Min(_count, MaxGaps)];
         _gaps.AsSpan(0, sorted.Length).CopyTo(sorted);
         sorted.Sort();

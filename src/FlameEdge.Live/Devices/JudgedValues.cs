@@ -43,6 +43,9 @@ internal sealed class JudgedValues
     /// <summary>The same names; null if all values are judged.</summary>
     public string[]? Some { get; }
 
+    /// <summary>False if <see cref="Narrow"/> changes no window.</summary>
+    public bool Narrows => Some is not null || _ignored.Length > 0;
+
     /// <summary>Adapts the state of a device whose raw samples were watched without a spectrum. Any other state stays as it is.</summary>
     public static DeviceMemory? Migrate(DeviceMemory? memory, MonitorRules terms)
     {

@@ -50,6 +50,9 @@ internal sealed class JudgedWindows
     /// <summary>Converts a number that the checks know back to the operating point of the last window.</summary>
     public Func<int, double, double> Back => _points.FromHome(_at);
 
+    /// <summary>False if the checks see each window as it is.</summary>
+    public bool Converts => _pointPlaces.Length > 0 || Values.Narrows;
+
     /// <summary>A window as the checks see it.</summary>
     public float[] Of(float[] window) => _points.ToHome(Values.Narrow(window), PointOf(window));
 

@@ -350,7 +350,7 @@ internal sealed class UsualWatch
         // The history lacks the work of a machine that is gross in each shift. Its modes must not forget that.
         if (!HasHeldValue)
         {
-            _usual.Learn([.. rows.Select(ForFit).Where(static row => row.Values.AsSpan().ContainsAnyExcept(float.NaN))], age);
+            _usual.Learn(ForFit(rows), age);
             FollowHomes(_window, age);
         }
     }
@@ -523,6 +523,17 @@ internal sealed class UsualWatch
         _hasNews = true;
         _restoredOfLimit = null;
         _detector.Rule.Review(_isJudged ? _hold.Hide(_window) : []);
+    }
+
+    private static bool HasValue(float[] window) => window is [not float.NaN, ..] || window.AsSpan().ContainsAnyExcept(float.NaN);
+
+    // A week has 10 080 rows, and most devices need none of them changed.
+    private IReadOnlyList<HistoryRow> ForFit(IReadOnlyList<HistoryRow> rows)
+    {
+        var isReady = !_windows.Converts && _detector.Levels?.Spikes.HasSeenAny != true;
+        return isReady && rows.All(row => row.Values.Length >= _usual.ValueCount && HasValue(row.Values))
+            ? rows
+            : [.. rows.Select(ForFit).Where(static row => HasValue(row.Values))];
     }
 
     private HistoryRow ForFit(HistoryRow row)

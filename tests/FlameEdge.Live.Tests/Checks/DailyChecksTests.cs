@@ -45,6 +45,31 @@ public sealed class DailyChecksTests
         Assert.Equal(60, pace.Step.TotalSeconds);
     }
 
+    // The level rises from 50 by 1 a day, so the middle days of the first and the last week have 53 and 74.
+    [Fact]
+    public void A_drift_is_found_in_the_working_hours_although_each_day_lacks_an_hour()
+    {
+        var hours = new PastHours(1);
+        var drift = new SteadyDrift(["a mean"], hours);
+        hours.Open();
+        for (var hour = 0; hour < PastHours.Weeks * PastHours.Week; hour++)
+        {
+            hours[0, 0] = (hour % 24) switch
+            {
+                5 => float.NaN,
+                < 12 => 50 + (hour / 24),
+                _ => 10,
+            };
+            drift.Note([hour % 2]);
+            hours.MoveTo(hour + 1);
+        }
+
+        drift.BeginHour(default);
+
+        var found = Assert.Single(drift.Findings());
+        Assert.Equal((74, 53), (found.Is, found.Expected));
+    }
+
     [Fact]
     public void Checks_that_are_stored_and_read_give_the_same_scores()
     {

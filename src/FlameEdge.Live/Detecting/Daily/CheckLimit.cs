@@ -6,7 +6,8 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <summary>The limit of a check that learns once a day.</summary>
 /// <param name="rule">Computes the limit from the days' highest scores.</param>
 /// <param name="settings">How often a false alarm may come.</param>
-internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
+/// <param name="isAtOnce">True if a score counts however briefly it lasts.</param>
+internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings, bool isAtOnce = false)
 {
     // Keeps the logarithm finite.
     private const double LeastScore = 1e-3;
@@ -14,7 +15,7 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     // Otherwise gross faults on two of the first days would lift the limit above all later ones.
     private const double MostLimits = 3;
     private readonly List<double> _days = [];
-    private readonly HeldLevel _held = new(settings.RaiseAfter);
+    private HeldLevel? _held;
     private int _allDays;
     private double _highest;
 
@@ -28,8 +29,11 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     public int Days => _allDays;
 
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
-    public void Count(double score, TimeSpan age) =>
+    public void Count(double score, TimeSpan age)
+    {
+        _held ??= new(isAtOnce ? TimeSpan.Zero : settings.RaiseAfter);
         _highest = Math.Max(_highest, _held.Update(Math.Max(double.MinNumber(score, MostLimits * Value), LeastScore), age));
+    }
 
     /// <summary>Forgets the scores of this day.</summary>
     public void DropDay() => _highest = 0;

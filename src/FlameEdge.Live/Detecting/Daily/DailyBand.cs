@@ -79,8 +79,15 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     /// <summary>Computes the bands again from the given days.</summary>
     public void Fit(List<DayExtremes> days)
     {
-        var known = Enumerable.Range(_start, count).Select(at => days.FindAll(day => day.Has(at))).ToList();
-        var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
+        var known = new List<DayExtremes>[count];
+        var allDays = 0;
+        for (var value = 0; value < count; value++)
+        {
+            var at = _start + value;
+            known[value] = days.TrueForAll(day => day.Has(at)) ? days : days.FindAll(day => day.Has(at));
+            allDays = Math.Max(allDays, known[value].Count);
+        }
+
         for (var value = 0; value < count; value++)
         {
             // A value that was added later may have only a part of its first day. Its band is also widened, as a limit from few days is.
@@ -95,18 +102,51 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         }
     }
 
-    // An answer splits its day into parts of the same age.
+    // An answer splits its day into parts of the same age, which follow each other.
     private static double UsualWidthOf(List<DayExtremes> days, int at)
     {
-        var widths = days.GroupBy(day => day.DaysAgo, (_, parts) => parts.Max(day => day.Highs[at]) - parts.Min(day => day.Lows[at]));
-        return Quantiles.At<float>([.. widths.Order()], 0.5);
+        Span<double> widths = stackalloc double[days.Count];
+        var whole = 0;
+        var (low, high) = (0f, 0f);
+        for (var part = 0; part < days.Count; part++)
+        {
+            var isFirst = part == 0 || days[part].DaysAgo != days[part - 1].DaysAgo;
+            whole += isFirst ? 1 : 0;
+            low = isFirst ? days[part].Lows[at] : Math.Min(low, days[part].Lows[at]);
+            high = isFirst ? days[part].Highs[at] : Math.Max(high, days[part].Highs[at]);
+            widths[whole - 1] = high - low;
+        }
+
+        return Quantiles.Of(widths[..whole], 0.5);
     }
 
-    private static double UsualSizeOf(List<DayExtremes> days, int value) =>
-        Quantiles.At<double>([.. days.Select(day => (Math.Abs((double)day.Lows[value]) + Math.Abs(day.Highs[value])) / 2).Order()], 0.5);
+    private static double UsualSizeOf(List<DayExtremes> days, int value)
+    {
+        Span<double> sizes = stackalloc double[days.Count];
+        for (var day = 0; day < sizes.Length; day++)
+        {
+            sizes[day] = (Math.Abs((double)days[day].Lows[value]) + Math.Abs(days[day].Highs[value])) / 2;
+        }
 
-    private static double StepOf(List<DayExtremes> days, int value) =>
-        SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);
+        return Quantiles.Of(sizes, 0.5);
+    }
+
+    private static double StepOf(List<DayExtremes> days, int value)
+    {
+        Span<float> extremes = stackalloc float[2 * days.Count];
+        CopyExtremes(days, value, extremes[..days.Count], extremes[days.Count..]);
+        extremes.Sort();
+        return SensorStep.Of(extremes);
+    }
+
+    private static void CopyExtremes(List<DayExtremes> days, int at, Span<float> lows, Span<float> highs)
+    {
+        for (var day = 0; day < days.Count; day++)
+        {
+            lows[day] = days[day].Lows[at];
+            highs[day] = days[day].Highs[at];
+        }
+    }
 
     private double FactorOf(int value) => _isCalm[value] && Limit.Value > CalmLimit ? Limit.Value / CalmLimit : 1;
 
@@ -121,8 +161,11 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
 
     private (double Middle, double Half) BandOf(List<DayExtremes> days, int at)
     {
-        float[] lows = [.. days.Select(day => day.Lows[at]).Order()];
-        float[] highs = [.. days.Select(day => day.Highs[at]).Order()];
+        Span<float> lows = stackalloc float[days.Count];
+        Span<float> highs = stackalloc float[days.Count];
+        CopyExtremes(days, at, lows, highs);
+        lows.Sort();
+        highs.Sort();
         if (signal == BandSignal.Level && days.Count > 2)
         {
             // Otherwise one gross fault would hide a smaller, lasting one for a month.
@@ -132,10 +175,10 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
 
         var low = Quantiles.At<float>(lows, 1 - DayQuantile);
         var high = Quantiles.At<float>(highs, DayQuantile);
-        foreach (var day in days.Where(static day => day.IsAccepted))
+        foreach (var day in days)
         {
-            low = Math.Min(low, day.Lows[at]);
-            high = Math.Max(high, day.Highs[at]);
+            low = day.IsAccepted ? Math.Min(low, day.Lows[at]) : low;
+            high = day.IsAccepted ? Math.Max(high, day.Highs[at]) : high;
         }
 
         // A rare spike widens the band of its own value, so that it does not lift the limit of all values.

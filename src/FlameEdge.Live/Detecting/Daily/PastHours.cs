@@ -30,6 +30,24 @@ internal sealed class PastHours(int count)
         }
     }
 
+    /// <summary>Copies a value's numbers of the hours before the present one, the latest first.</summary>
+    public void CopyTo(Span<float> hours, int place)
+    {
+        var numbers = _numbers;
+        if (numbers.Length == 0)
+        {
+            hours.Fill(float.NaN);
+            return;
+        }
+
+        var at = StartOf(_present) + place;
+        foreach (ref var hour in hours)
+        {
+            at += at < count ? numbers.Length - count : -count;
+            hour = numbers[at];
+        }
+    }
+
     /// <summary>Takes the memory. Until then nothing is kept, so a device that leaves on its first day costs little.</summary>
     public void Open() => _numbers = _numbers.Length == 0 ? Row.Unknown<float>(Length * count) : _numbers;
 

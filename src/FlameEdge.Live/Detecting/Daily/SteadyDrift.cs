@@ -150,11 +150,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         Span<float> days = stackalloc float[Weeks * LimitRule.DaysOfWeek];
         for (var value = 0; value < names.Length; value++)
         {
-            for (var day = 0; day < days.Length; day++)
-            {
-                days[day] = LevelOf(value, day);
-            }
-
+            FindLevels(value, days);
             for (var week = 0; week < Weeks; week++)
             {
                 weeks[week] = MiddleOf(days.Slice(week * LimitRule.DaysOfWeek, LimitRule.DaysOfWeek));
@@ -171,12 +167,14 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     {
         // A day of rest is far from the old level too, so it does not end the drift.
         var value = Held.Value;
+        Span<float> lastDay = stackalloc float[1];
+        FindLevels(value, lastDay);
         Held.Follow(_found[value].Level - _before, isKnownFault ? 0 : (double)HoursApart / PastHours.Day);
         if (Held.HasSettled)
         {
             Accept();
         }
-        else if (Held.PartOf(LevelOf(value, 0) - _before) is > -HeldDrift.Back and < HeldDrift.Back)
+        else if (Held.PartOf(lastDay[0] - _before) is > -HeldDrift.Back and < HeldDrift.Back)
         {
             Held.Clear();
         }
@@ -204,25 +202,39 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     }
 
     // The mean of the hours in the upper half of a day's range. A machine that idles shows its wear only in those.
-    private float LevelOf(int value, int day)
+    private static float LevelOf(Span<float> day)
     {
         var (lowest, highest) = (float.NaN, float.NaN);
-        for (var hour = 1; hour <= PastHours.Day; hour++)
+        foreach (var mean in day)
         {
-            lowest = float.MinNumber(lowest, hours[(day * PastHours.Day) + hour, value]);
-            highest = float.MaxNumber(highest, hours[(day * PastHours.Day) + hour, value]);
+            lowest = float.MinNumber(lowest, mean);
+            highest = float.MaxNumber(highest, mean);
         }
 
-        var (sum, count) = (0.0, 0);
-        for (var hour = 1; hour <= PastHours.Day; hour++)
+        // Each hour is written, and the next overwrites a low one: a branch here could not be predicted.
+        var count = 0;
+        foreach (var mean in day)
         {
-            if (hours[(day * PastHours.Day) + hour, value] is var mean && mean - lowest >= highest - mean)
-            {
-                sum += mean;
-                count++;
-            }
+            day[count] = mean;
+            count += mean - lowest >= highest - mean ? 1 : 0;
+        }
+
+        var sum = 0.0;
+        foreach (var mean in day[..count])
+        {
+            sum += mean;
         }
 
         return (float)(sum / count);
+    }
+
+    private void FindLevels(int value, Span<float> days)
+    {
+        Span<float> means = stackalloc float[days.Length * PastHours.Day];
+        hours.CopyTo(means, value);
+        for (var day = 0; day < days.Length; day++)
+        {
+            days[day] = LevelOf(means.Slice(day * PastHours.Day, PastHours.Day));
+        }
     }
 }

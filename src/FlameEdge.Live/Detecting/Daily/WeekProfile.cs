@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Parameters;
+using FlameEdge.Telemetry.Modes;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
@@ -29,10 +30,10 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     private const double OutsideSpan = 0.05;
     private const double Fade = 1 - (1.0 / LimitRule.MaxDays);
 
-    private readonly CheckLimit _limit = new(LimitRule.Band, settings with { RaiseAfter = TimeSpan.Zero });
+    private readonly CheckLimit _limit = new(LimitRule.Band, settings, isAtOnce: true);
     private readonly float[] _misses = Row.Unknown<float>(JudgedHours * names.Length);
     private readonly Tally[] _values = new Tally[names.Length];
-    private readonly CheckLimit _hourLimit = new(LimitRule.Band, settings with { RaiseAfter = TimeSpan.Zero });
+    private readonly CheckLimit _hourLimit = new(LimitRule.Band, settings, isAtOnce: true);
     private readonly Hour[] _hour = new Hour[names.Length];
 
     // What was expected of the hours of known faults; infinite if nothing was. `drift` needs their real means.
@@ -261,13 +262,15 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     // The two numbers in the middle. If one of two weeks was odd, their mean would be usual in neither.
     private (float Low, float High) MiddlesOf(int value, int step, int count, int shift)
     {
-        var known = Sorted(stackalloc float[count], value, step, shift);
+        var known = Known(stackalloc float[count], value, step, shift);
+        known.Sort();
         return known.Length < FewestWeeks ? (float.NaN, float.NaN) : (known[(known.Length - 1) / 2], known[known.Length / 2]);
     }
 
     private double SpanOf(int value)
     {
-        var known = Sorted(stackalloc float[PastHours.Weeks * PastHours.Week], value, 1, 0);
+        var known = Known(stackalloc float[PastHours.Weeks * PastHours.Week], value, 1, 0);
+        RadixSort.Sort(known);
         return known.IsEmpty
             ? 0
             : Quantiles.At<float>(known, 1 - OutsideSpan)
@@ -275,7 +278,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
                 + (Math.Max(SensorStep.Of(known), SensorStep.Near(known[known.Length / 2])) / PartOfSpan);
     }
 
-    private Span<float> Sorted(Span<float> room, int value, int step, int shift)
+    private Span<float> Known(Span<float> room, int value, int step, int shift)
     {
         var count = 0;
         for (var number = 1; number <= room.Length; number++)
@@ -288,7 +291,6 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
             }
         }
 
-        room[..count].Sort();
         return room[..count];
     }
 

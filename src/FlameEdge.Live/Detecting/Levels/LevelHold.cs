@@ -27,7 +27,7 @@ internal sealed class LevelHold
     {
         _settings = settings;
         _range = range;
-        _alarm = new(settings with { Checks = CheckSet.All }, IsChosen ? memory?.Alarm ?? [] : [], now);
+        _alarm = new(settings.WithAllChecks(), IsChosen ? memory?.Alarm ?? [] : [], now);
         Homes = homes;
         _values = [.. homes.Lows.Select((_, place) => (IsChosen ? memory?.Values.GetValueOrDefault(place) : null) ?? default)];
         _shownHours = memory?.ShownHours ?? 0;
@@ -172,19 +172,7 @@ internal sealed class LevelHold
         );
 
     /// <summary>The hidden value that is furthest from its range, with that range; null for none.</summary>
-    public (UsualRange Range, double Widths)? Furthest(float[] window)
-    {
-        if (!IsHiding)
-        {
-            return null;
-        }
-
-        var value = Held.Where(place => _values[place].IsGross).MaxBy(place => WidthsOf(place, NumberOf(place)));
-        var range = new UsualRange(value, NumberOf(value), Homes.Lows[value], Homes.Highs[value], null);
-        return (range, double.MaxNumber(WidthsOf(value, range.Is), BackWidths));
-
-        float NumberOf(int place) => place < window.Length ? window[place] : float.NaN;
-    }
+    public (UsualRange Range, double Widths)? Furthest(float[] window) => IsHiding ? FurthestHidden(window) : null;
 
     /// <inheritdoc cref="UsualBehaviour.Change"/>
     public void Change(int kept, int valueCount)
@@ -205,6 +193,15 @@ internal sealed class LevelHold
 
     private static bool IsOften(IReadOnlyList<float[]> windows, Func<float[], bool> isSo) => 3 * windows.Count(isSo) > windows.Count;
 
+    private (UsualRange Range, double Widths) FurthestHidden(float[] window)
+    {
+        var value = Held.Where(place => _values[place].IsGross).MaxBy(place => WidthsOf(place, NumberOf(place)));
+        var range = new UsualRange(value, NumberOf(value), Homes.Lows[value], Homes.Highs[value], null);
+        return (range, double.MaxNumber(WidthsOf(value, range.Is), BackWidths));
+
+        float NumberOf(int place) => place < window.Length ? window[place] : float.NaN;
+    }
+
     private double WidthsOf(int value, double number) =>
         Homes.WidthsOutside(value, number, _values[value].HasOverstayed() ? [] : _range.Modes);
 
@@ -217,8 +214,15 @@ internal sealed class LevelHold
 
     private void NoteGross(double hours)
     {
-        _isShown = Array.Exists(_values, static one => one is { IsGross: true, IsHeld: true });
+        var isGross = false;
+        _isShown = false;
+        foreach (ref readonly var one in _values.AsSpan())
+        {
+            isGross |= one.IsGross;
+            _isShown |= one.IsGross && one.IsHeld;
+        }
+
         _shownHours = _isShown ? _shownHours + hours : 0;
-        _hoursSinceGross = Array.Exists(_values, static one => one.IsGross) ? 0 : _hoursSinceGross + Math.Max(hours, double.Epsilon);
+        _hoursSinceGross = isGross ? 0 : _hoursSinceGross + Math.Max(hours, double.Epsilon);
     }
 }

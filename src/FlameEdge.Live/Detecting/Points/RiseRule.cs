@@ -36,7 +36,7 @@ internal sealed class RiseRule
     {
         _settings = settings;
         _points = points;
-        _alarm = new(settings with { Checks = CheckSet.All }, IsChosen ? memory?.Alarm ?? [] : [], now);
+        _alarm = new(settings.WithAllChecks(), IsChosen ? memory?.Alarm ?? [] : [], now);
         _runs = memory?.Runs ?? new int[points.Kinds.Length];
         _calm = Alarm.IsConditionMet ? 0 : InRow;
     }
