@@ -171,9 +171,12 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         foreach (var level in levels)
         {
             changes.AddRange(Deletions(level, pass.Expired));
+
+            // The first pass covers a week, which a new fleet has never had.
+            var first = index.Done is null ? Math.Max(pass.From, HourFigures.HourOf(windows.BeginningOf(level))) : pass.From;
             foreach (var day in days)
             {
-                if (await ComputeAsync(level, day, pass.From, pass.End, modesOf(level), cancellationToken) is { Hours: [_, ..] } fresh)
+                if (await ComputeAsync(level, day, first, pass.End, modesOf(level), cancellationToken) is { Hours: [_, ..] } fresh)
                 {
                     var (names, hours) = await WithStoredAsync(fresh, level, day, cancellationToken);
                     changes.Add(new(Collection, KeyOf(level, day), HoursOfDay.Write(_forms.KeyOf(names), hours)));

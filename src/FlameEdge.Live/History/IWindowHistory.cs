@@ -11,6 +11,9 @@ internal interface IWindowHistory
     /// <summary>Notes that a device is new, so that no fit searches for its earlier rows.</summary>
     void NoteNew(string level) { }
 
+    /// <summary>A time before which a new device has no rows; the earliest date for any other device.</summary>
+    DateTimeOffset BeginningOf(string level) => DateTimeOffset.MinValue;
+
     /// <summary>Adds rows, each with its device as a topic level.</summary>
     Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken);
 

@@ -44,40 +44,18 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     /// <inheritdoc/>
     public void NoteNew(string level) => _empty.TryAdd(level, (long.MinValue, _open.ContainsKey(level) ? long.MinValue : long.MaxValue));
 
-    /// <summary>Adds rows; durable on completion. A late row joins the row that its minute has already.</summary>
-    public async Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken)
-    {
-        var changed = new Dictionary<(string Level, long Number), Part>();
-        foreach (var (level, row) in rows)
+    /// <inheritdoc/>
+    public DateTimeOffset BeginningOf(string level) =>
+        _empty.GetValueOrDefault(level) switch
         {
-            var number = NumberOf(row.Time);
-            var present = NumberOf(row.Arrival ?? row.Time);
-            if (_open.GetValueOrDefault(level)?.Number is var last && last != present)
-            {
-                // Counts the parts that have expired since the last part. After a start, any part may have expired.
-                _open[level] = changed.GetValueOrDefault((level, present))
-                    ?? await ReadAsync(level, present, withSpread: true, cancellationToken);
-                _outdated[level] = _outdated.GetValueOrDefault(level) + Math.Max(0, present - (last ?? 0));
-            }
+            (long.MinValue, long.MaxValue) => DateTimeOffset.MaxValue,
+            (long.MinValue, not long.MinValue and var until) => HistoryPart.StartOf(until),
+            _ => DateTimeOffset.MinValue,
+        };
 
-            if (number == present || number > present - PartsKept())
-            {
-                var part = changed.GetValueOrDefault((level, number))
-                    ?? await ReadAsync(level, number, withSpread: true, cancellationToken);
-                Add(part, row);
-                changed[(level, number)] = part;
-            }
-
-            if (_empty.TryGetValue(level, out var empty) && number < empty.Until)
-            {
-                _empty[level] = (empty.From, number);
-            }
-        }
-
-        var changes = TakeOutdated();
-        changes.AddRange(changed.SelectMany(part => ChangesOf(part.Key.Level, part.Value)));
-        await CommitAsync(changes, cancellationToken);
-    }
+    /// <summary>Adds rows; durable on completion. A late row joins the row that its minute has already.</summary>
+    public Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken) =>
+        rows.Count + _outdated.Count == 0 && PartsKept() == _partsKept ? Task.CompletedTask : WriteAsync(rows, cancellationToken);
 
     /// <inheritdoc/>
     public async Task<IReadOnlyList<HistoryRow>> ReadAsync(
@@ -164,8 +142,50 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     // Late rows and the windows of questions are stored after newer ones.
     private static List<HistoryRow> Sorted(List<HistoryRow> rows)
     {
-        rows.Sort(static (one, other) => one.Time.CompareTo(other.Time));
+        for (var at = 1; at < rows.Count; at++)
+        {
+            if (rows[at - 1].Time >= rows[at].Time)
+            {
+                rows.Sort(static (one, other) => one.Time.CompareTo(other.Time));
+                break;
+            }
+        }
+
         return rows;
+    }
+
+    private async Task WriteAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken)
+    {
+        var changed = new Dictionary<(string Level, long Number), Part>();
+        foreach (var (level, row) in rows)
+        {
+            var number = NumberOf(row.Time);
+            var present = NumberOf(row.Arrival ?? row.Time);
+            if (_open.GetValueOrDefault(level)?.Number is var last && last != present)
+            {
+                // Counts the parts that have expired since the last part. After a start, any part may have expired.
+                _open[level] = changed.GetValueOrDefault((level, present))
+                    ?? await ReadAsync(level, present, withSpread: true, cancellationToken);
+                _outdated[level] = _outdated.GetValueOrDefault(level) + Math.Max(0, present - (last ?? 0));
+            }
+
+            if (number == present || number > present - PartsKept())
+            {
+                var part = changed.GetValueOrDefault((level, number))
+                    ?? await ReadAsync(level, number, withSpread: true, cancellationToken);
+                Add(part, row);
+                changed[(level, number)] = part;
+            }
+
+            if (_empty.TryGetValue(level, out var empty) && number < empty.Until)
+            {
+                _empty[level] = (empty.From, number);
+            }
+        }
+
+        var changes = TakeOutdated();
+        changes.AddRange(changed.SelectMany(part => ChangesOf(part.Key.Level, part.Value)));
+        await CommitAsync(changes, cancellationToken);
     }
 
     private void Add(Part part, HistoryRow row)

@@ -1,6 +1,7 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.History;
 using FlameEdge.State;
+using FlameEdge.Tests.Live.Writes;
 
 namespace FlameEdge.Tests.Live.History;
 
@@ -117,6 +118,29 @@ public sealed class HourHistoryTests
         Assert.Equal((0f, 254f), (hour.Usual.Lows[0], hour.Usual.Highs[0]));
         Assert.InRange(hour.Extremes.Lows[0], 0, 1);
         Assert.InRange(hour.Extremes.Highs[0], 65, 66);
+    }
+
+    [Fact]
+    public async Task The_first_figures_of_new_devices_need_no_search_of_the_week_before_them()
+    {
+        await using var state = new CountingStore(_state);
+        _windows = new(state, "mills", ["x"]);
+        _hours = new(state, "mills", ["x"], _windows);
+        _windows.NoteNew("mill");
+        _windows.NoteNew("silent");
+        await AddAsync(s_start.AddMinutes(-30), 7);
+        var reads = 0;
+        state.Reading = () => reads++;
+
+        for (var turn = 0; turn < 2; turn++)
+        {
+            await _hours.TurnAsync(s_start.AddMinutes(10), 2, static () => ["silent", "mill"], static _ => s_modes, CancellationToken.None);
+        }
+
+        // The six parts of one hour, the day of its figures, and the index.
+        Assert.InRange(reads, 1, 8);
+        var hour = Assert.Single(await ReadAsync(s_start.AddDays(-1), s_start, now: s_start.AddDays(30)));
+        Assert.Equal([7], hour.Means);
     }
 
     private (LiveHistory Windows, HourHistory Hours) Start(params string[] values)
