@@ -6,6 +6,17 @@ namespace FlameEdge.Telemetry;
 /// <param name="IsUnusual">True during an alarm for a class or for unusual behaviour. Such a window is not learned as usual.</param>
 internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUnusual)
 {
+    // An agent holds tens of thousands of rows. Ticks take a quarter less memory than dates.
+    private readonly long _ticks = Time.UtcTicks;
+    private readonly long _arrivalTicks = -1;
+
+    /// <summary>When it was complete, by the agent's clock, in UTC.</summary>
+    public DateTimeOffset Time
+    {
+        get => new(_ticks, TimeSpan.Zero);
+        init => _ticks = value.UtcTicks;
+    }
+
     /// <summary>The input of a model of raw samples. The history does not store it.</summary>
     public float[]? Samples { get; init; }
 
@@ -19,5 +30,9 @@ internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUn
     public RowSpread? Spread { get; init; }
 
     /// <summary>When a row arrived, if that was after its minute. The history does not store it.</summary>
-    public DateTimeOffset? Arrival { get; init; }
+    public DateTimeOffset? Arrival
+    {
+        get => _arrivalTicks < 0 ? null : new(_arrivalTicks, TimeSpan.Zero);
+        init => _arrivalTicks = value?.UtcTicks ?? -1;
+    }
 }

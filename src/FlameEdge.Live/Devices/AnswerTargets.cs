@@ -42,11 +42,12 @@ internal sealed class AnswerTargets(
     public void Add(HistoryRow row)
     {
         Last = row;
-        _recent.Enqueue(row);
-        if (_recent.Count > MaxRecentWindows)
+        if (_recent.Count == MaxRecentWindows)
         {
             _recent.Dequeue();
         }
+
+        _recent.Enqueue(row);
     }
 
     /// <summary>Takes the last window of an earlier run. On a slow sensor it may be the only one of an alarm.</summary>

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
@@ -392,19 +393,18 @@ internal sealed partial class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             var utc = _time.GetUtcNow();
-            if (GetOrAdd(device, Now) is { } sender && sender.Visible(features) is { } window)
+            var now = Now;
+            if (GetOrAdd(device, now) is { } sender && sender.Visible(features) is { } window)
             {
-                var raw = _terms.Raw?.Join(samples, values, field =>
-                    samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField])
-                );
+                var raw = _terms.Raw is { } inputs ? RawOf(inputs, samples, values, window) : null;
                 var named = _model.ClassOf(window, sender.Level, raw);
                 named = sender.Bearing is { } bearing ? bearing.Checked(named) : named;
                 CheckLimits(sender, window);
-                sender.Use(_model.Numbers, Now);
-                if (sender.Take(window, named, _model, Now, utc, raw) is { } row)
+                sender.Use(_model.Numbers, now);
+                if (sender.Take(window, named, _model, now, utc, raw) is { } row)
                 {
                     // The clock of a replay follows its rows.
-                    sender.Record.Take(row, _terms.IsReplayed ? origin with { Seconds = null } : origin, Recent, Now);
+                    sender.Record.Take(row, _terms.IsReplayed ? origin with { Seconds = null } : origin, Recent, now);
                 }
 
                 _questions.Offer(sender, window, named, _model.AnswerClasses(_terms), utc);
@@ -456,6 +456,9 @@ internal sealed partial class DatasetMonitor : IWindowObserver
             Model.Trial?.Take(kept.Level, kept.Row, media, old);
         }
     }
+
+    private float[]? RawOf(RawInputs inputs, float[] samples, double[] values, float[] window) =>
+        inputs.Join(samples, values, field => samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField]));
 
     private void CheckLimits(WatchedDevice device, float[] window)
     {

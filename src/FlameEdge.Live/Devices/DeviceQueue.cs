@@ -8,8 +8,8 @@ internal sealed class DeviceQueue(bool isPlayed)
     private static readonly Comparer<Place> s_byOrder = Comparer<Place>.Create(static (one, other) => one.Order.CompareTo(other.Order));
 
     private readonly List<Place> _awake = [];
-    private readonly SortedSet<Place> _byTick = new(By(static place => place.TickAt));
-    private readonly SortedSet<Place> _byDue = new(By(static place => place.DueAt));
+    private readonly DeadlineHeap<WatchedDevice> _byTick = new();
+    private readonly DeadlineHeap<WatchedDevice> _byDue = new();
     private readonly SortedSet<Place> _unfitted = new(s_byOrder);
     private long _count;
 
@@ -28,8 +28,8 @@ internal sealed class DeviceQueue(bool isPlayed)
     {
         if (device.Place is { } place)
         {
-            _byTick.Remove(place);
-            _byDue.Remove(place);
+            _byTick.Remove(place.Tick);
+            _byDue.Remove(place.Due);
             _unfitted.Remove(place);
             place.IsAwake = false;
             device.Place = null;
@@ -41,8 +41,8 @@ internal sealed class DeviceQueue(bool isPlayed)
     {
         if (device.Place is { IsAwake: false } place)
         {
-            _byTick.Remove(place);
-            _byDue.Remove(place);
+            _byTick.Remove(place.Tick);
+            _byDue.Remove(place.Due);
             place.IsAwake = true;
             if (!place.IsListed)
             {
@@ -75,12 +75,10 @@ internal sealed class DeviceQueue(bool isPlayed)
         if (untilDue > TimeSpan.Zero)
         {
             place.IsAwake = false;
-            place.DueAt = After(now, untilDue);
-            place.TickAt = After(now, Soonest.Of(untilTick, untilDue));
-            _byTick.Add(place);
+            _byTick.Add(place.Tick, After(now, Soonest.Of(untilTick, untilDue)));
             if (isPlayed)
             {
-                _byDue.Add(place);
+                _byDue.Add(place.Due, After(now, untilDue));
             }
         }
     }
@@ -88,9 +86,9 @@ internal sealed class DeviceQueue(bool isPlayed)
     /// <summary>The devices that are awake or have reached their deadline, in the order in which they were added.</summary>
     public WatchedDevice[] Due(TimeSpan now)
     {
-        while (_byTick.Min is { } first && first.TickAt <= now)
+        while (_byTick.First is { } first && first.At <= now)
         {
-            Wake(first.Device);
+            Wake(first.Item);
         }
 
         _awake.RemoveAll(static place => !(place.IsListed = place.IsAwake));
@@ -107,7 +105,7 @@ internal sealed class DeviceQueue(bool isPlayed)
     /// <summary>The shortest <see cref="WatchedDevice.UntilDue"/> of all devices.</summary>
     public TimeSpan UntilDue(TimeSpan now)
     {
-        var until = _byDue.Min is { } first && first.DueAt != TimeSpan.MaxValue ? first.DueAt - now : TimeSpan.MaxValue;
+        var until = _byDue.First is { } first && first.At != TimeSpan.MaxValue ? first.At - now : TimeSpan.MaxValue;
         foreach (var place in _awake)
         {
             until = place.IsAwake ? Soonest.Of(until, place.Device.UntilDue(now)) : until;
@@ -119,20 +117,20 @@ internal sealed class DeviceQueue(bool isPlayed)
     /// <summary>The first device that was due to learn at its last tick, and still is; null for none.</summary>
     public WatchedDevice? Unfitted(TimeSpan now)
     {
-        while (_unfitted.Min is { } first && !first.Device.Lessons.IsFitDue(now))
+        while (_unfitted.Count > 0 && _unfitted.Min is { } first)
         {
+            if (first.Device.Lessons.IsFitDue(now))
+            {
+                return first.Device;
+            }
+
             _unfitted.Remove(first);
         }
 
-        return _unfitted.Min?.Device;
+        return null;
     }
 
     private static TimeSpan After(TimeSpan now, TimeSpan wait) => wait < TimeSpan.MaxValue - now ? now + wait : TimeSpan.MaxValue;
-
-    private static Comparer<Place> By(Func<Place, TimeSpan> time) =>
-        Comparer<Place>.Create(
-            (one, other) => time(one).CompareTo(time(other)) is not 0 and var sign ? sign : one.Order.CompareTo(other.Order)
-        );
 
     /// <summary>A device's place in the queue. Only the queue changes it.</summary>
     internal sealed class Place(WatchedDevice device, long order)
@@ -146,8 +144,8 @@ internal sealed class DeviceQueue(bool isPlayed)
         // A device that sleeps leaves the list of those awake only at the next turn.
         public bool IsListed { get; set; } = true;
 
-        public TimeSpan TickAt { get; set; }
+        public DeadlineHeap<WatchedDevice>.Deadline Tick { get; } = new(device, order);
 
-        public TimeSpan DueAt { get; set; }
+        public DeadlineHeap<WatchedDevice>.Deadline Due { get; } = new(device, order);
     }
 }

@@ -36,11 +36,17 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
             IsResting = device.Causes.IsResting(CauseKind.Behaviour),
         };
 
-    private static LiveAlarm[] CausesOf(DeviceAlarm alarm) =>
-        [
-            .. Enum.GetValues<CauseKind>()
-                .Where(kind => alarm.IsFound(kind) || alarm.IsResting(kind))
-                .Select(kind => alarm[kind])
-                .OfType<LiveAlarm>(),
-        ];
+    private static LiveAlarm[] CausesOf(DeviceAlarm alarm)
+    {
+        LiveAlarm[] causes = [];
+        for (var kind = CauseKind.State; kind <= CauseKind.Test; kind++)
+        {
+            if (alarm[kind] is { } cause && (alarm.IsFound(kind) || alarm.IsResting(kind)))
+            {
+                causes = [.. causes, cause];
+            }
+        }
+
+        return causes;
+    }
 }

@@ -129,7 +129,7 @@ internal sealed class DeviceTurns(
         var causes = Tick(due, now, utc, isPlayed);
         if (questions.Ask(utc) is { } asked)
         {
-            rows.Add(asked);
+            rows = [.. rows, asked];
             due = [.. due.Union(devices.MeantBy(asked.Level))];
             _news.AddRange(devices.MeantBy(asked.Level));
         }
@@ -140,13 +140,20 @@ internal sealed class DeviceTurns(
             posts.Update(devices, [.. (isBacklog ? _news.Distinct() : due).Where(IsWatched)], now, utc);
         }
 
-        var output = new LiveOutput(devices.TakeMemories(isAll, isLast, now, utc), rows, [])
-        {
-            Questions = questions.TakeMemory(),
-            Causes = causes,
-            Changes = DueRecords.TakeChanges(due, utc),
-            New = devices.TakeNew(),
-        };
+        var memories = devices.TakeMemories(isAll, isLast, now, utc);
+        var memory = questions.TakeMemory();
+        var changes = DueRecords.TakeChanges(due, utc);
+        var added = devices.TakeNew();
+        var output =
+            memory is null && memories.Count + rows.Length + causes.Length + changes.Count + added.Length == 0
+                ? LiveOutput.Nothing
+                : new(memories, rows, [])
+                {
+                    Questions = memory,
+                    Causes = causes,
+                    Changes = changes,
+                    New = added,
+                };
         Ticked = due;
         Sleep(due, now, utc, isPlayed);
         return OutputOf(output);

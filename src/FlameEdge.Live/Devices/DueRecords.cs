@@ -8,6 +8,7 @@ internal sealed class DueRecords
 {
     // The devices whose rows wait for the end of the minute.
     private readonly HashSet<WatchedDevice> _waiting = [];
+    private readonly List<(string, HistoryRow)> _rows = [];
     private long _minute;
 
     /// <summary>Removes and returns the changes of these devices' states.</summary>
@@ -40,9 +41,8 @@ internal sealed class DueRecords
 
     /// <summary>Removes and returns the rows that are due. One turn takes all those of a minute, so that they share one write.</summary>
     /// <param name="due">The devices of the turn.</param>
-    public List<(string, HistoryRow)> TakeRows(WatchedDevice[] due, DateTimeOffset utc, bool isLast)
+    public (string, HistoryRow)[] TakeRows(WatchedDevice[] due, DateTimeOffset utc, bool isLast)
     {
-        var rows = new List<(string, HistoryRow)>();
         if (MinuteChoice.MinuteOf(utc) is var minute && minute != _minute)
         {
             _minute = minute;
@@ -50,7 +50,7 @@ internal sealed class DueRecords
             {
                 if (device.Place is not null)
                 {
-                    AddTo(rows, device, device.Record.TakeRows(utc, isLast));
+                    AddTo(_rows, device, device.Record.TakeRows(utc, isLast));
                 }
 
                 if (device.Place is null || !device.Record.HasRows)
@@ -62,9 +62,11 @@ internal sealed class DueRecords
 
         foreach (var device in due)
         {
-            AddTo(rows, device, device.Record.TakeRows(utc, isLast));
+            AddTo(_rows, device, device.Record.TakeRows(utc, isLast));
         }
 
+        var rows = _rows.ToArray();
+        _rows.Clear();
         return rows;
     }
 

@@ -1,3 +1,5 @@
+using FlameEdge.Live.Detecting.Daily;
+
 namespace FlameEdge.Live.Devices;
 
 /// <summary>The newest readings of a device whose first window takes long, for example an hour for a smart plug.</summary>
@@ -6,7 +8,7 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
 {
     // Fast devices have a window by then, and so never show single readings.
     private static readonly TimeSpan s_showAfter = TimeSpan.FromSeconds(10);
-    private readonly SortedDictionary<int, double> _values = [];
+    private readonly double[] _values = Row.Unknown<double>(fields.Count);
     private TimeSpan? _since;
 
     /// <summary>True once the first window has been awaited for a while.</summary>
@@ -15,8 +17,10 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
     /// <summary>The readings by the names of their fields.</summary>
     public IReadOnlyDictionary<string, double> Shown =>
         _values
+            .Index()
+            .Where(static one => !double.IsNaN(one.Item))
             .Take(ShownValues.MaxCount)
-            .ToDictionary(one => fields[one.Key], static one => ShownValues.Round(one.Value, width: 0), StringComparer.Ordinal);
+            .ToDictionary(one => fields[one.Index], static one => ShownValues.Round(one.Item, width: 0), StringComparer.Ordinal);
 
     public void Take(int field, double value, TimeSpan now)
     {

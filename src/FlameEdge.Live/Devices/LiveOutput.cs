@@ -16,6 +16,9 @@ internal sealed record LiveOutput(
     IReadOnlyList<LivePost> Posts
 )
 {
+    /// <summary>The result of most turns.</summary>
+    public static LiveOutput Nothing { get; } = new([], [], []);
+
     /// <summary>Changes of states for the history.</summary>
     public IReadOnlyList<(string Level, LiveStateChange Change)> Changes { get; init; } = [];
 

@@ -233,9 +233,7 @@ internal sealed record MonitorRules
     /// <summary>Joins a window's features and the values beside them into one array, unless it has those already.</summary>
     /// <param name="measured">The means of the labels and of the operating point; empty if unknown.</param>
     public float[] Join(float[] features, double[] measured) =>
-        Beside.Count == 0 || features.Length == Values.Count
-            ? features
-            : [.. features, .. Beside.Select(place => place < measured.Length ? (float)measured[place] : float.NaN)];
+        Beside.Count == 0 || features.Length == Values.Count ? features : [.. features, .. BesideOf(measured)];
 
     /// <summary>A copy of a window with all values of the given fields set to missing.</summary>
     /// <param name="fields">The fields, as bits.</param>
@@ -266,6 +264,9 @@ internal sealed record MonitorRules
         && When.Select(static rule => rule.Text).SequenceEqual(other.When.Select(static rule => rule.Text))
         && Classes.SequenceEqual(other.Classes)
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
+
+    private IEnumerable<float> BesideOf(double[] measured) =>
+        Beside.Select(place => place < measured.Length ? (float)measured[place] : float.NaN);
 
     private MonitorRules WithoutLists() =>
         this with

@@ -24,9 +24,14 @@ internal sealed class Rests(Rest[]? stored)
     /// <param name="isSending">True if messages without values come. A device that is off at night does not explain those.</param>
     public TimeSpan ExpectedAt(DateTimeOffset from, bool isSending)
     {
+        if (All is null)
+        {
+            return TimeSpan.Zero;
+        }
+
         var ofWeek = 0.0;
         var ofDay = 0.0;
-        foreach (var rest in All ?? [])
+        foreach (var rest in All)
         {
             var ago = from - rest.From;
             var days = Math.Round(ago / s_day);

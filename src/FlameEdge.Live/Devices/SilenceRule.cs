@@ -23,23 +23,33 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     private TimeSpan _awake;
 
     // Each turn asks several times for the limit of each device.
+    private double? _highest;
     private TimeSpan? _known;
+    private TimeSpan? _limit;
 
     /// <summary>The longest usual pause; zero while none is known.</summary>
     public TimeSpan Longest => _known ??= TimeSpan.FromSeconds(Math.Min(_longest.Max(), int.MaxValue));
 
     /// <summary>How long a device may send no value.</summary>
     public TimeSpan Limit =>
-        fixedLimit
-        ?? Longest switch
-        {
-            var longest when First is { } first => 2 * longest > first ? 2 * longest : first,
-            var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= s_firstDay) => s_firstDay,
-            var longest => 2 * longest > s_least ? 2 * longest : s_least,
-        };
+        _limit ??= fixedLimit
+            ?? Longest switch
+            {
+                var longest when First is { } first => 2 * longest > first ? 2 * longest : first,
+                var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= s_firstDay) => s_firstDay,
+                var longest => 2 * longest > s_least ? 2 * longest : s_least,
+            };
 
     /// <summary>The first and shortest limit; null for the default.</summary>
-    public TimeSpan? First { get; set; }
+    public TimeSpan? First
+    {
+        get;
+        set
+        {
+            _limit = field == value ? _limit : null;
+            field = value;
+        }
+    }
 
     /// <inheritdoc cref="Rests.ExpectedAt"/>
     public TimeSpan RestAt(DateTimeOffset from, bool isSending) => fixedLimit is null ? _rests.ExpectedAt(from, isSending) : TimeSpan.Zero;
@@ -58,7 +68,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     public void Note(SendingPause pause, int today)
     {
         var seconds = pause.Length.TotalSeconds;
-        var longest = _longest.Max();
+        var longest = _highest ??= _longest.Max();
         var before = _lastLong;
 
         // The values of one waking may come in several messages.
@@ -76,7 +86,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
             seconds = Math.Min(seconds, longest);
         }
 
-        if (seconds <= 0)
+        if (seconds <= 0 || (today <= _day && seconds <= _longest[^1]))
         {
             return;
         }
@@ -89,7 +99,9 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
         }
 
         _longest[^1] = Math.Max(_longest[^1], seconds);
+        _highest = null;
         _known = null;
+        _limit = null;
     }
 
     private static bool AreAlike(double one, double other) => one <= other * AboutAsLong && other <= one * AboutAsLong;

@@ -5,14 +5,15 @@ namespace FlameEdge.Live.Devices;
 /// <param name="clock">The monitor's clock.</param>
 internal sealed class TurnOutlook(Lock gate, WatchedDevices devices, DeviceTurns turns, Func<TimeSpan> clock)
 {
-    /// <summary>The time until a turn can change a device without a further reading.</summary>
+    /// <summary>The time until a turn can change a device without a further reading; zero while a device is due to learn.</summary>
     public TimeSpan UntilDue
     {
         get
         {
             lock (gate)
             {
-                return devices.Queue.UntilDue(clock());
+                var now = clock();
+                return devices.Queue.Unfitted(now) is null ? devices.Queue.UntilDue(now) : TimeSpan.Zero;
             }
         }
     }

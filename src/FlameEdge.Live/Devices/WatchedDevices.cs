@@ -194,7 +194,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <summary>The levels of the devices that have appeared for the first time since the last call.</summary>
     public string[] TakeNew()
     {
-        string[] levels = [.. _new];
+        var levels = _new.ToArray();
         _new.Clear();
         return levels;
     }
@@ -207,13 +207,11 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     }
 
     /// <summary>Returns the state to store for changed devices, or for all. The state of a forgotten device is null.</summary>
-    public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc)
-    {
-        if (!isAll && _unsaved.Count + _forgotten.Count + _freed.Count == 0)
-        {
-            return [];
-        }
+    public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc) =>
+        isAll || _unsaved.Count + _forgotten.Count + _freed.Count > 0 ? Save(isAll, isLast, now, utc) : [];
 
+    private (string Level, DeviceMemory? Memory)[] Save(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc)
+    {
         (string, DeviceMemory?)[] memories =
         [
             .. _freed.TakeUnsaved(),

@@ -46,16 +46,11 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
     {
         var rows = RowsOf(level);
         var first = rows.Count > 0 && Oldest(rows, to) is var oldest && oldest > from ? oldest : from;
-        var found = new List<HistoryRow>(rows.Count);
-        foreach (var row in rows)
-        {
-            if (row.Time >= first && row.Time <= to)
-            {
-                found.Add(row);
-            }
-        }
 
-        return Task.FromResult<IReadOnlyList<HistoryRow>>(found);
+        // A replay's rows are in the order of their times.
+        var start = rows.FindIndex(row => row.Time >= first);
+        var end = rows.FindLastIndex(row => row.Time <= to) + 1;
+        return Task.FromResult<IReadOnlyList<HistoryRow>>(start >= 0 && start < end ? rows[start..end] : []);
     }
 
     /// <inheritdoc/>

@@ -96,7 +96,11 @@ internal sealed class Replay
             var device = _devices[row.Device];
             if (row.Time > Now || device.NewWindows > 0)
             {
-                await AdvanceAsync(row.Time, cancellationToken);
+                while (StepTowards(row.Time))
+                {
+                    await BeginTurnAsync(cancellationToken);
+                    EndTurn();
+                }
             }
 
             Note(device);
@@ -111,33 +115,30 @@ internal sealed class Replay
         }
 
         Array.ForEach(_devices, Note);
-        await TurnAsync(cancellationToken);
+        await BeginTurnAsync(cancellationToken);
+        EndTurn();
         await _run.EndAsync(cancellationToken);
         var alarms = Array.ConvertAll(_devices, static device => device.End().ToList());
         Incidents = [.. _devices.Zip(alarms).SelectMany(static one => one.First.Incidents(one.Second)).OrderBy(static one => one.From)];
         return [.. alarms.SelectMany(static own => own).OrderBy(static alarm => alarm.From)];
     }
 
-    private async Task AdvanceAsync(DateTimeOffset until, CancellationToken cancellationToken)
+    // Moves the clock to the next turn. If none is left before a row, it moves to that row's time, and returns false.
+    private bool StepTowards(DateTimeOffset row)
     {
-        if (_hasNews)
-        {
-            await TurnAsync(cancellationToken);
-        }
-
-        while (_turns.Next(Now, until) is { } next)
-        {
-            _clock.Now = next;
-            await TurnAsync(cancellationToken);
-        }
-
-        _clock.Now = until;
+        var next = _hasNews ? Now : _turns.Next(Now, row);
+        _clock.Now = next ?? row;
+        return next is not null;
     }
 
-    private async Task TurnAsync(CancellationToken cancellationToken)
+    private Task BeginTurnAsync(CancellationToken cancellationToken)
     {
         Shift?.Answer(_monitor.Requests, Now);
-        await _run.ReplayTurnAsync(cancellationToken);
+        return _run.ReplayTurnAsync(cancellationToken);
+    }
+
+    private void EndTurn()
+    {
         _turnedAt = Now;
         _hasNews = false;
 

@@ -34,7 +34,10 @@ internal sealed class AnswerKeeper(
     private FaultStretch Stretch => field ??= new(monitor, rows, (level, from, to, token) => WindowsAsync(level, from, to, [], token));
 
     /// <summary>Stores the answers that arrived since the last turn. If that takes too long, the rest waits for the next turn.</summary>
-    public async Task KeepAsync(CancellationToken cancellationToken)
+    public Task KeepAsync(CancellationToken cancellationToken) =>
+        _editors is not null || monitor.Requests.Answers.HasMore ? KeepWaitingAsync(cancellationToken) : Task.CompletedTask;
+
+    private async Task KeepWaitingAsync(CancellationToken cancellationToken)
     {
         var began = host.Time.GetTimestamp();
         while (host.Time.GetElapsedTime(began) < s_longestTurn && monitor.Requests.Answers.TryTake(out var order))

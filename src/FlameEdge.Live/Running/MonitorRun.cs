@@ -187,12 +187,7 @@ internal sealed class MonitorRun
         }
 
         await PostClassesAsync(output.Classes, cancellationToken);
-        var posts = output.Posts.ToLookup(IsFree(output.Posts));
-        foreach (var states in posts[true].Chunk(_monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
-        {
-            await Task.WhenAll(states.Select(state => PostAsync([state], cancellationToken)));
-        }
-
+        var waiting = output.Posts.Count == 0 ? output.Posts : await PostFreeAsync(output.Posts, cancellationToken);
         try
         {
             // Store before publishing. After a kill, the agent must know which messages the broker retains.
@@ -204,7 +199,19 @@ internal sealed class MonitorRun
             Report(exception);
         }
 
-        await PostAsync(posts[false], cancellationToken);
+        await PostAsync(waiting, cancellationToken);
+    }
+
+    // Returns the messages that must wait for the disk.
+    private async Task<IEnumerable<LivePost>> PostFreeAsync(IReadOnlyList<LivePost> all, CancellationToken cancellationToken)
+    {
+        var posts = all.ToLookup(IsFree(all));
+        foreach (var states in posts[true].Chunk(_monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
+        {
+            await Task.WhenAll(states.Select(state => PostAsync([state], cancellationToken)));
+        }
+
+        return posts[false];
     }
 
     // A turn can wait for the broker during a whole cut. The classes that have gathered meanwhile are too old to act on.
@@ -299,19 +306,20 @@ internal sealed class MonitorRun
         }
     }
 
-    private async Task LearnAsync(CancellationToken cancellationToken)
+    private Task LearnAsync(CancellationToken cancellationToken) =>
+        _monitor.Lessons.Due() is { } level ? LearnAsync(level, cancellationToken) : Task.CompletedTask;
+
+    private async Task LearnAsync(string level, CancellationToken cancellationToken)
     {
         var now = _host.Time.GetUtcNow();
-        if (_monitor.Lessons.Due() is { } level)
-        {
-            var stored = await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
-            var isYoung = !stored.Where(static row => !row.IsUnusual).Skip(UsualBehaviour.FewestForRange - 1).Any();
+        var stored = await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
+        var isYoung = !stored.Where(static row => !row.IsUnusual).Skip(UsualBehaviour.FewestForRange - 1).Any();
 
-            // In its first half hour, a device has too few stored rows for a range, so the windows in memory are added.
-            var known = isYoung ? _monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
-            HistoryRow[] usual = [.. _monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
-            _monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);
-        }
+        // In its first half hour, a device has too few stored rows for a range, so the windows in memory are added.
+        var known = isYoung ? _monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
+        var rows = _monitor.Compared.Recall(level, known);
+        IReadOnlyList<HistoryRow> usual = rows.Any(static row => row.IsUnusual) ? rows.Where(static row => !row.IsUnusual).ToArray() : rows;
+        _monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);
     }
 
     private async Task AskAsync(CancellationToken cancellationToken)

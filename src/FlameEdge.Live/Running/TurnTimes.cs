@@ -22,7 +22,7 @@ internal sealed class TurnTimes
     public void Plan(DatasetMonitor monitor, DateTimeOffset now)
     {
         // A turn fits only one device, and stores only the answers of the previous turn. If more is due, the next turn follows at once.
-        var wait = monitor.Lessons.Due() is not null || monitor.Requests.Answers.HasMore ? TimeSpan.Zero : monitor.Outlook.UntilDue;
+        var wait = monitor.Requests.Answers.HasMore ? TimeSpan.Zero : monitor.Outlook.UntilDue;
         Due = wait > TimeSpan.Zero ? After(now, wait) : now;
     }
 

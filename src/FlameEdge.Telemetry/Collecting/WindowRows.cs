@@ -16,6 +16,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     private readonly TelemetrySettings _watched = settings.Watched();
     private readonly int[] _point = [.. (settings.OperatingPoint ?? []).Select(name => fields.ToList().IndexOf(name))];
     private readonly ReadingEnds _ends = new(settings.Watched());
+    private readonly bool _isRaw = settings.IsRaw;
     private WindowRecipe? _recipe;
     private bool _remembersLatest;
 
@@ -47,7 +48,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     /// <summary>The rows that were made since the last call.</summary>
     public IReadOnlyList<TelemetryRow> TakeRows()
     {
-        TelemetryRow[] rows = [.. _rows];
+        var rows = _rows.ToArray();
         _rows.Clear();
         return rows;
     }
@@ -73,7 +74,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var beside = _point.Length == 0 ? measured?.Values ?? [] : [.. measured?.Values ?? [], .. _point.Select(window.MeanOf)];
         var level = LevelOf(device);
         var isWatched = Observer is not null || Learner is not null || _remembersLatest;
-        var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
+        var watched = _isRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
 
         // A monitor evaluates the current state, so it only stores late windows and those of a backlog.
         var origin = new WindowOrigin(window.OwnSeconds, Observer is null ? null : _ends.Of(window), window.IsLate);
@@ -88,7 +89,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
             // The learner is first: the monitor asks it for the window's class.
             Learner?.See(level, watched);
             Observer?.NoteBurst(device.Name, window.Fields);
-            Observer?.Take(device.Name, watched, beside, settings.IsRaw ? features : [], origin);
+            Observer?.Take(device.Name, watched, beside, _isRaw ? features : [], origin);
         }
 
         if (label is { } known)
@@ -97,7 +98,10 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
             _rows.Add(new(features, known));
         }
 
-        _rows.AddRange(measured?.Labelled ?? []);
+        if (measured?.Labelled is { } labelled)
+        {
+            _rows.AddRange(labelled);
+        }
     }
 
     /// <summary>Notes a reading that has joined the open window.</summary>

@@ -34,7 +34,8 @@ internal sealed class DeviceAlarm
     {
         _shown = shown;
         _incident = incident;
-        _lives = Array.ConvertAll(sources, one => new CauseLife(shown, one.Source, _steps.Add, one.Known));
+        Action<AlarmEvent> addStep = _steps.Add;
+        _lives = Array.ConvertAll(sources, one => new CauseLife(shown, one.Source, addStep, one.Known));
         _report = report;
     }
 

@@ -38,34 +38,10 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
         }
 
         Cover = hasAlarm || usual.IsHolding || usual.IsDrifting || usual.IsOnlyRisen ? null : Cover;
-        if (_version == usual.Version)
+        if (_version != usual.Version)
         {
-            return;
-        }
-
-        _version = usual.Version;
-        var time = usual.WindowTime ?? utc;
-        var isNew = !_isOpen;
-        List<Excursion> found = usual.IsEnding && !isNew ? [] : [.. usual.Findings().Select(one => Excursion.Of(one, time))];
-        if (isNew)
-        {
-            _recent.Add(new(time, time, []));
-            _isOpen = true;
-        }
-
-        _recent[^1] = _recent[^1].With(found, time);
-        _answered.RemoveAll(one => utc - one.From > s_kept);
-        _recent.RemoveAll(one => one != _recent[^1] && utc - one.To > LiveHistory.Remembered);
-        Trim(_recent, MaxRecent);
-        var covers = found.ConvertAll(one => _answered.FindLast(known => known.Covers(one) && time - _recent[^1].From <= known.Longest));
-        if (covers.Contains(null))
-        {
-            Cover = null;
-        }
-        else if (isNew && !hasAlarm && !usual.IsHolding && !usual.IsDrifting && covers is [{ } first, ..])
-        {
-            Cover = $"like the false alarm of {DayOf(first.From, utc)}: {AlarmWords.Reasons(usual.Reasons())}";
-            journal.Cover(Cover);
+            _version = usual.Version;
+            Follow(hasAlarm, utc);
         }
     }
 
@@ -131,6 +107,33 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
         while (episodes.Sum(static one => Math.Max(1, one.Peaks.Length)) > mostPeaks)
         {
             episodes.RemoveAt(0);
+        }
+    }
+
+    private void Follow(bool hasAlarm, DateTimeOffset utc)
+    {
+        var time = usual.WindowTime ?? utc;
+        var isNew = !_isOpen;
+        List<Excursion> found = usual.IsEnding && !isNew ? [] : [.. usual.Findings().Select(one => Excursion.Of(one, time))];
+        if (isNew)
+        {
+            _recent.Add(new(time, time, []));
+            _isOpen = true;
+        }
+
+        _recent[^1] = _recent[^1].With(found, time);
+        _answered.RemoveAll(one => utc - one.From > s_kept);
+        _recent.RemoveAll(one => one != _recent[^1] && utc - one.To > LiveHistory.Remembered);
+        Trim(_recent, MaxRecent);
+        var covers = found.ConvertAll(one => _answered.FindLast(known => known.Covers(one) && time - _recent[^1].From <= known.Longest));
+        if (covers.Contains(null))
+        {
+            Cover = null;
+        }
+        else if (isNew && !hasAlarm && !usual.IsHolding && !usual.IsDrifting && covers is [{ } first, ..])
+        {
+            Cover = $"like the false alarm of {DayOf(first.From, utc)}: {AlarmWords.Reasons(usual.Reasons())}";
+            journal.Cover(Cover);
         }
     }
 

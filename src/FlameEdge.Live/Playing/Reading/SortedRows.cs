@@ -31,8 +31,10 @@ internal sealed class SortedRows : IDisposable
     public void Add(IReadOnlyList<RecordedRow> rows)
     {
         var bytes = ArrayPool<byte>.Shared.Rent(rows.Count * _rowBytes);
-        foreach (var (at, row) in rows.OrderBy(static row => row.Time).Index())
+        var ordered = AreOrdered(rows) ? rows : [.. rows.OrderBy(static row => row.Time)];
+        for (var at = 0; at < ordered.Count; at++)
         {
+            var row = ordered[at];
             if (row.Time < _last)
             {
                 _runs.Add(_count + at);
@@ -85,6 +87,17 @@ internal sealed class SortedRows : IDisposable
             $"the rows cannot be sorted in {Path.GetTempPath()}: {error.Message.TrimEnd('.')}; name a folder with enough room in TMPDIR",
             error
         );
+
+    private static bool AreOrdered(IReadOnlyList<RecordedRow> rows)
+    {
+        var at = 1;
+        while (at < rows.Count && rows[at - 1].Time <= rows[at].Time)
+        {
+            at++;
+        }
+
+        return at >= rows.Count;
+    }
 
     private static void Write(RecordedRow row, Span<byte> bytes)
     {
