@@ -27,6 +27,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 // A name in brackets is a long test: ./test long NAME runs the mode. Without a mode these are BenchmarkDotNet's own arguments.
 //   algorithms DATA FOLDER [FAMILY…]             accuracy by round of every optimizer, mode, rule, selector (algorithm-figures)
+//   backlog [READINGS [DEVICES]]                 the past readings from code that an agent takes in a second (docs/performance.md)
 //   bursts FILE                                  what a message of 3 x 8192 samples costs a dataset (tests/tools/burst_cost.py)
 //   canoe STREAMS DATA [DATASET…]                stored streams against their bands (canoe-bands)
 //   canoe-difficulty NOISE…                      what the isolated learner converges to on generated sensors (docs/canoe.md)
@@ -197,6 +198,9 @@ static async Task<int?> LiveAsync(string[] args)
             return await CheckFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
         case ["detector-curve", var data]:
             return await CurveFigures.RunAsync(Console.Out, Console.Error, data) ? 0 : 1;
+        case ["backlog", .. var sizes]:
+            await BacklogFigures.RunAsync(Number(sizes, 0, 200_000), Number(sizes, 1, 1), Console.Out);
+            return 0;
         case ["detector-speed"]:
             DetectorSpeed.Run(Console.Out);
             return 0;
