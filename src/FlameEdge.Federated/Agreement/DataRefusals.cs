@@ -23,8 +23,7 @@ internal static class DataRefusals
 
         DataReport[] reports = [.. sources.Select(static source => source.Report)];
         var data = DataOf(description, sources);
-        var fault =
-            LostClass(data, reports)
+        var fault = LostClass(data, reports)
             ?? OneOutput(job, data, reports)
             ?? MixedSeries(reports)
             ?? MixedUnits(description, reports)
