@@ -271,18 +271,22 @@ internal sealed class TelemetryCollector(IDatasetFeed feed, IStateStore state, T
     /// </exception>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
-        var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
+        var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, hasScale: false, cancellationToken);
         return settings.IsMedia ? _loader.Load(dataset, MediaTable.Of(settings, rows), description: null).Rows
             : settings.LearnsNumbers ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows))
             : _loader.Load(dataset, rows);
     }
 
     /// <summary>The rows of a dataset without standardization, with the settings that made them.</summary>
-    /// <remarks>Added classes are left out if <paramref name="isOfJob"/> rejects them.</remarks>
+    /// <remarks>
+    /// Added classes are left out if <paramref name="isOfJob"/> rejects them. Rows that lack a value need a mean in its place. It comes
+    /// from the dataset's standardization, or from the run if that <paramref name="hasScale"/>. Otherwise they are left out.
+    /// </remarks>
     internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(
         DatasetSpec dataset,
         TimeSpan patience,
         Predicate<string>? isOfJob,
+        bool hasScale,
         CancellationToken cancellationToken
     )
     {
@@ -301,7 +305,7 @@ internal sealed class TelemetryCollector(IDatasetFeed feed, IStateStore state, T
             var settings = source.WithAdded(isOfJob);
             var rows = await source.SnapshotAsync(
                 settings.Classes,
-                isComplete: dataset.Standardize.Kind == "none",
+                isComplete: dataset.Standardize.Kind == "none" && !hasScale,
                 isInOrder: dataset.HoldOut > 0,
                 cancellationToken
             );

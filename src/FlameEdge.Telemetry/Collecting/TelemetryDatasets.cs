@@ -38,7 +38,7 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
         // The collector is not null, because it collects this dataset.
         var (settings, rows) = dataset.IsLive
             ? await collector!.WindowsAsync(dataset, patience, cancellationToken)
-            : await collector!.RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
+            : await collector!.RowsAsync(dataset, patience, isOfJob: null, hasScale: dataset.OffersScale, cancellationToken);
         return settings.IsMedia && !dataset.IsLive
             ? ChosenRows.Of(dataset, MediaTable.Of(settings, rows)).Report(dataset)
             : TelemetryReports.Of(dataset, settings, rows);
@@ -55,8 +55,10 @@ internal sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan 
         Predicate<string>? isOfJob = description is { Classes: var agreed, PredictsInput: false }
             ? name => IndexOf(agreed, name) >= 0
             : null;
+        var hasScale = description is { KeepsScale: true, IsScaledInModel: false };
+
         // The collector is not null, because it collects this dataset.
-        var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken);
+        var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, hasScale, cancellationToken);
         if (settings.IsMedia)
         {
             return _loader.Load(dataset, MediaTable.Of(settings, rows), description);

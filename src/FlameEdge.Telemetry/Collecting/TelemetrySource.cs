@@ -277,7 +277,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         {
             _intake.Drops.Warn(
                 "incomplete rows",
-                $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without 'standardize' leaves them out; "
+                $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without a scale leaves them out; "
                     + "with 'standardize: local' the mean replaces a missing value"
             );
         }
