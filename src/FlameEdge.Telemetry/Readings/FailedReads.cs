@@ -3,8 +3,8 @@ using FlameEdge.Data;
 namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>
-/// Recognises the numbers that a sender puts into one field when a read fails: full-scale ones such as 65535 or 3276.7, and its own code,
-/// such as -127.
+/// Recognises the numbers that a sender puts into one field when a read fails: full-scale ones such as 65535 or 3276.7, and other known
+/// codes, such as -127.
 /// </summary>
 internal struct FailedReads
 {
@@ -75,17 +75,21 @@ internal struct FailedReads
         return size > 0 && Math.Abs(number - end) > sizes * size && (_last - end) / (number - end) < PartOfWay;
     }
 
+    // Real peaks may all have one height too, so only a number that sensors are known to use can be a code.
+    // A DS18B20 thermometer starts with 85, and a Pt100 with a broken wire shows 850. The rounding is for numbers that were floats.
+    private static bool IsKnownCode(double number) => number is 85 or 850 || LoggerCodes.Has(Math.Round(number, 3));
+
     // A saturated sensor stays at its end, so its second reading counts again.
     private void Settle(double next, double seconds)
     {
-        if (Math.Abs(next - _last) * 2 < Math.Abs(_waiting - _last))
-        {
-            _lone.Add(_waiting);
-        }
-        else
+        if (Math.Abs(next - _last) * 2 >= Math.Abs(_waiting - _last))
         {
             _lone.Remove(_waiting);
             Note(_waiting, seconds);
+        }
+        else if (IsKnownCode(_waiting))
+        {
+            _lone.Add(_waiting);
         }
 
         _waiting = 0;

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Remembers the far values that came alone in one field. One that came twice is the sender's code for a failed read.</summary>
+/// <summary>Remembers the known codes that came alone in one field. The sender uses one that came twice for a failed read.</summary>
 /// <remarks>0 is never far, so it marks a free place.</remarks>
 internal struct LoneValues
 {

@@ -1,6 +1,6 @@
 namespace FlameEdge.Tests.Telemetry.Readings;
 
-/// <summary>A full-scale number far outside a field's range is a missing value, and so is a sender's own code.</summary>
+/// <summary>A full-scale number far outside a field's range is a missing value, and so is a known code that comes alone.</summary>
 public sealed class FailedReadTests
 {
     private const string Probes = "'filter':'s','fields':['v','w'],'window':{'samples':1},'features':['mean']";
@@ -38,7 +38,8 @@ public sealed class FailedReadTests
     [InlineData(80, -127)]
     [InlineData(20, 85)]
     [InlineData(-20, 999.9)]
-    public void A_far_value_that_came_alone_twice_is_missing_from_then_on(double usual, double code)
+    [InlineData(-20, 999.9f)]
+    public void A_known_code_that_came_alone_twice_is_missing_from_then_on(double usual, double code)
     {
         double[] start = [usual, usual + 0.25, code, usual, code, usual];
 
@@ -48,17 +49,29 @@ public sealed class FailedReadTests
         Assert.Equal("failed read 2", played.Dropped);
     }
 
+    [Theory]
+    [InlineData(500)]
+    [InlineData(1000)]
+    [InlineData(1023)]
+    [InlineData(-250)]
+    public void Real_peaks_of_one_height_count_every_time(double peak)
+    {
+        double[] numbers = [2, 2.25, peak, 2, peak, 2, peak, 2, peak, 2];
+
+        Assert.Equal(numbers.Select(static number => (float)number), Play(Probes, numbers).Firsts);
+    }
+
     [Fact]
     public void A_code_that_lasts_counts_from_its_second_reading_and_is_no_code_afterwards() =>
-        Assert.Equal([float.NaN, 500, 500, 60, 500, 60], Play(Probes, 60, 61, 500, 60, 500, 60, 500, 500, 500, 60, 500, 60).Firsts.Skip(6));
+        Assert.Equal([float.NaN, 850, 850, 60, 850, 60], Play(Probes, 60, 61, 850, 60, 850, 60, 850, 850, 850, 60, 850, 60).Firsts.Skip(6));
 
     [Theory]
-    [InlineData(new double[] { 60, 61, 500, 500, 60, 500, 500, 60, 500, 500, 60 })]
-    [InlineData(new double[] { 60, 61, 500, 60, 501, 60, 502, 60, 503, 60 })]
-    [InlineData(new double[] { 60, 61, 500, 400, 60, 500, 400, 60, 500, 400 })]
+    [InlineData(new double[] { 60, 61, 850, 850, 60, 850, 850, 60, 850, 850, 60 })]
+    [InlineData(new double[] { 60, 61, 850, 60, 851, 60, 852, 60, 853, 60 })]
+    [InlineData(new double[] { 60, 61, 850, 700, 60, 850, 700, 60, 850, 700 })]
     [InlineData(new double[] { 1, 2, 1, 9, 1, 9, 1, 9, 1, 9 })]
     [InlineData(new double[] { 600, 601, 0, 600, 0, 600, 0, 600, 0 })]
-    [InlineData(new double[] { 0, 0, 500, 0, 500, 0, 500, 0, 500 })]
+    [InlineData(new double[] { 0, 0, 850, 0, 850, 0, 850, 0, 850 })]
     public void Saturation_unequal_peaks_a_fading_peak_a_count_a_stop_and_a_switch_are_no_codes(double[] numbers) =>
         Assert.Equal(numbers.Select(static number => (float)number), Play(Probes, numbers).Firsts);
 
