@@ -54,19 +54,46 @@ public sealed class SetAsideRowsTests
     }
 
     [Fact]
-    public async Task After_many_intended_changes_two_typos_remove_only_the_oldest_sets_and_report_that()
+    public async Task The_rows_of_a_dozen_earlier_settings_all_return()
+    {
+        List<List<string>> sets = [];
+        for (var samples = 1; samples <= 12; samples++)
+        {
+            sets.Add((await OpenAsync(settings => settings.Window.Samples = samples, offered: 100)).Rows);
+        }
+
+        foreach (var (index, rows) in sets.Index())
+        {
+            Assert.Equal(rows, (await OpenAsync(settings => settings.Window.Samples = index + 1)).Rows);
+        }
+    }
+
+    [Fact]
+    public async Task After_many_changes_of_a_huge_dataset_two_typos_remove_only_the_oldest_sets_and_report_that()
     {
         List<string> rows = [];
         for (var samples = 2; samples <= 6; samples++)
         {
-            rows = (await OpenAsync(settings => settings.Window.Samples = samples, offered: samples < 6 ? 100 : 50)).Rows;
+            rows = (await OpenAsync(Huge(samples), offered: samples < 6 ? 100 : 50)).Rows;
         }
 
-        var typo = await OpenAsync(static settings => settings.Window.Samples = 60, offered: 3);
-        await OpenAsync(static settings => settings.Window.Samples = 66, offered: 3);
+        var typo = await OpenAsync(Huge(60), offered: 3);
+        await OpenAsync(Huge(66), offered: 3);
 
-        Assert.EndsWith("100 rows were deleted, because at most 4 sets stay aside", typo.Line, StringComparison.Ordinal);
-        Assert.Equal(rows, (await OpenAsync(static settings => settings.Window.Samples = 6)).Rows);
+        Assert.EndsWith(
+            "100 rows were deleted, because more than 4 sets stay aside only within 10 MB",
+            typo.Line,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(rows, (await OpenAsync(Huge(6))).Rows);
+
+        // A hundred rows have 2.4 MB.
+        static Action<TelemetrySettings> Huge(int samples) =>
+            settings =>
+            {
+                settings.Fields = [.. Enumerable.Range(0, 6000).Select(static field => $"f{field}")];
+                settings.Window.Samples = samples;
+            };
     }
 
     [Fact]

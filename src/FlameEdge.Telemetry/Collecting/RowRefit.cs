@@ -8,8 +8,14 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <remarks>A row that would lose a value goes both ways: the reservoir gets a copy, which the next change replaces.</remarks>
 internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings settings, TelemetryReservoir reservoir, int labels)
 {
-    /// <summary>One set is not enough: a typo would have to replace the rows of the last intended change, or be replaced by them.</summary>
-    public const int MaxSets = 4;
+    /// <summary>So many sets stay, however large they are. With one, a typo would replace the rows of the last intended change.</summary>
+    public const int SureSets = 4;
+
+    /// <summary>More sets stay while all fit into this size. It has a bound, because each change of the settings reads them all.</summary>
+    public const int MaxMegabytes = 10;
+
+    // The size of a stored row beside its features, about.
+    private const int RowBytes = 100;
 
     // Two wrong settings in a row must not remove anything that was in use before them.
     private const int NewestSets = 2;
@@ -20,7 +26,7 @@ internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings se
     /// <summary>The sets that stay aside, the oldest first.</summary>
     public List<(RowSet Set, List<TelemetryDocument> Rows)> Aside { get; private set; } = [];
 
-    /// <summary>The number of rows that <see cref="MaxSets"/> has removed.</summary>
+    /// <summary>The number of rows that <see cref="MaxMegabytes"/> has removed.</summary>
     public int Removed { get; private set; }
 
     /// <param name="sets">The sets that are aside, and last the rows that were in use.</param>
@@ -52,7 +58,7 @@ internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings se
                 .Select(static one => (one.Set with { Count = one.Rows.Count }, one.Rows))
                 .Reverse(),
         ];
-        while (Aside.Count > MaxSets)
+        while (Aside.Count > SureSets && Aside.Sum(static one => BytesOf(one.Rows)) > MaxMegabytes * 1_000_000)
         {
             var smallest = Aside.SkipLast(NewestSets).MinBy(static one => one.Rows.Count);
             Aside.Remove(smallest);
@@ -98,6 +104,8 @@ internal sealed class RowRefit(TelemetryForm form, TelemetryReservoirSettings se
         Dictionary<int, int> counts = [];
         return rows.OrderBy(one => Math.Min(RowCopies.OfClass + 1, counts[one.Row.Label] = counts.GetValueOrDefault(one.Row.Label) + 1));
     }
+
+    private static long BytesOf(List<TelemetryDocument> rows) => rows.Sum(static row => RowBytes + (row.Features?.LongLength ?? 0));
 
     private static int CountValues(TelemetryRow row) => row.Features.Count(static value => !float.IsNaN(value));
 }

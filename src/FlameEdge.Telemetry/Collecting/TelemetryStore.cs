@@ -22,7 +22,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private RowSet[] _aside = [];
 
     /// <summary>Rows that are set aside, because they do not fit the settings.</summary>
-    public int AsideCount => _aside.Sum(static set => set.Count);
+    public int AsideCount => int.CreateSaturating(_aside.Sum(static set => (long)set.Count));
 
     /// <summary>Rows that are not on disk yet.</summary>
     public int UnsavedCount => _changed.Count;
@@ -75,10 +75,11 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             ],
             cancellationToken
         );
-        return before + AsideCount == 0
+        var limit = $"more than {RowRefit.SureSets} sets stay aside only within {RowRefit.MaxMegabytes} MB";
+        return before == 0 && AsideCount == 0
             ? null
             : $"its settings have changed; {reservoir.Count} rows are in use, and {AsideCount} are set aside until their settings return"
-                + (refit.Removed > 0 ? $"; {refit.Removed} rows were deleted, because at most {RowRefit.MaxSets} sets stay aside" : "");
+                + (refit.Removed > 0 ? $"; {refit.Removed} rows were deleted, because {limit}" : "");
     }
 
     /// <summary>Deletes the rows that are set aside.</summary>
@@ -136,7 +137,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
                     ? new(features.Split(','), classes.Split(','), sampling)
                 : new([], [], head.Meaning)
             );
-        _aside = [.. (head.Aside ?? []).Where(static set => set.Count is > 0 and < int.MaxValue / RowRefit.MaxSets).Take(RowRefit.MaxSets)];
+        _aside = [.. (head.Aside ?? []).Where(static set => set.Count > 0)];
         taken.Restore(stored.CanBecome(_form) ? head.Taken : null);
         return (head, stored);
     }
