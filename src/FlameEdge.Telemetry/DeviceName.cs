@@ -42,6 +42,13 @@ internal static class DeviceName
         }
     }
 
+    /// <summary>The name for a device of which only the level is known. A level that may end in a hash does not tell the name.</summary>
+    public static string StandInFor(string level) =>
+        level == LiveTopic.All ? string.Empty
+        : level.Split('-') is [_, .., { Length: HashDigits or LongHashDigits } end] && end.All(char.IsAsciiHexDigit)
+            ? $"{level} (name lost)"
+        : level;
+
     private static string Hashed(string device, int digits, long seed)
     {
         var hash = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(device), seed))[..digits];

@@ -51,6 +51,30 @@ public sealed class DamagedDatabaseTests
         Assert.Empty(_agent.Ended);
     }
 
+    [Theory]
+    [InlineData("press-1")]
+    [InlineData("press-1001")]
+    [InlineData("Hall 2/Press 1")]
+    public async Task A_device_whose_file_is_damaged_too_gets_an_alarm_until_it_sends_again(string name)
+    {
+        await _agent.PlayAsync(5 * s_minute, s_minute, () => _agent.Measure(4, device: name));
+        var level = _agent.Monitor.LevelOf(name);
+        var file = Assert.Single(await _agent.State.ListAsync("live_devices", CancellationToken.None));
+        await _agent.State.CommitAsync([new("live_devices", file.Key, "{"u8.ToArray())], CancellationToken.None);
+
+        await LoseDatabaseAsync();
+        await _agent.PlayAsync(2 * s_hour, s_minute);
+        await _agent.StopAsync();
+        await _agent.StartAsync();
+        Assert.Equal("silent", _agent.Alarm(level)?.Kind);
+        await _agent.PlayAsync(2 * s_hour, s_minute, () => _agent.Measure(4, device: name));
+
+        Assert.Null(_agent.Alarm(level));
+        Assert.Single(_agent.Raised);
+        Assert.Equal(name, _agent.Shown(level)?.Device);
+        Assert.Single(await _agent.State.ListAsync("live", CancellationToken.None));
+    }
+
     [Fact]
     public async Task An_alarm_for_unusual_behaviour_goes_on_until_the_device_is_as_usual()
     {

@@ -96,7 +96,7 @@ internal sealed partial class WatchedDevice
         };
         Timers = new(_clock, _silence, _usual, _classes, _sources, Lessons.Fits);
         Record = new(level) { ClockBehind = memory?.ClockBehind };
-        _since = memory?.Since ?? utc;
+        _since = memory is { Since.UtcTicks: > 0 } ? memory.Since : utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
         _shownClass = _classes.Class;
         if (_shown.Described != Captions.Name)

@@ -130,7 +130,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <summary>Gets or adds the device of this name; null if the dataset is full.</summary>
     public WatchedDevice? GetOrAdd(string name, TimeSpan now, DateTimeOffset utc)
     {
-        var device = Named(name);
+        var device = Named(name) ?? Identify(name, now, utc);
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
@@ -174,10 +174,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             GivenFields = DatasetCaptions.Join(memory.GivenFields, DatasetCaptions.FieldsOf(terms.Described.Of(old.Name)?.Shown)),
         };
         Forget(successor, $"it continues {old.Shown}");
-        _byName.Remove(old.Name);
-        _successors.Remove(old);
-        Queue.Remove(old);
-        var device = Add(new(successor.Name, old.Level, terms, journal, now, utc, memory) { Peers = _peers, Known = _known });
+        var device = Replace(old, successor.Name, memory, now, utc);
         device.Succeed(now);
         device.Journal.Note(new($"it now sends as {WatchedDevice.ShownOf(successor.Name, terms.Dataset)}", utc));
         Note(device);
@@ -232,6 +229,29 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         Queue.Add(device);
         HasLimits |= device.Limits.Texts is not null;
         return device;
+    }
+
+    // A device whose stored name was damaged gets it back with its next value.
+    private WatchedDevice? Identify(string name, TimeSpan now, DateTimeOffset utc)
+    {
+        var composed = ComposedText.Of(name);
+        if (Peek(DeviceName.StandInFor(DeviceName.LevelOf(composed))) is not { } standIn)
+        {
+            return null;
+        }
+
+        var device = Replace(standIn, composed, standIn.Save(now, utc, isLast: true), now, utc);
+        Note(device);
+        posts.Announce(device);
+        return device;
+    }
+
+    private WatchedDevice Replace(WatchedDevice old, string name, DeviceMemory memory, TimeSpan now, DateTimeOffset utc)
+    {
+        _byName.Remove(old.Name);
+        _successors.Remove(old);
+        Queue.Remove(old);
+        return Add(new(name, old.Level, terms, journal, now, utc, memory) { Peers = _peers, Known = _known });
     }
 
     private WatchedDevice? Woken(WatchedDevice? device)

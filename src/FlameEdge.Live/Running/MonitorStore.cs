@@ -4,6 +4,7 @@ using FlameEdge.Files;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Journal;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Running;
 
@@ -31,7 +32,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
     // Device states that were stored after their copy was last compared.
     private readonly Dictionary<string, DeviceMemory> _uncopied = new(StringComparer.Ordinal);
 
-    /// <summary>Loads the stored states of all devices.</summary>
+    /// <summary>Loads the stored states of all devices. One with a damaged state starts anew, so that its silence is noticed.</summary>
     public async Task<IReadOnlyList<DeviceMemory>> LoadAsync(CancellationToken cancellationToken)
     {
         var entries = (await state.ListAsync(Collection, cancellationToken)).Concat(await state.ListAsync(Copies, cancellationToken));
@@ -39,7 +40,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
         return
         [
             .. from device in entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
-            from memory in device.OfType<DeviceMemory>().Take(1)
+            from memory in device.Append(Blank(device.Key)).OfType<DeviceMemory>().Take(1)
             let json = checks.GetValueOrDefault(device.Key)
             select memory with
             {
@@ -158,6 +159,16 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
             changes.ForEach(change => _uncopied.Remove(change.Key));
         }
     }
+
+    private static DeviceMemory? Blank(string key) =>
+        key.Split('.') is [var dataset, var level] && DeviceName.StandInFor(level) is var name
+            ? new()
+            {
+                Name = name,
+                OwnLevel = level == DeviceName.LevelOf(name) ? null : level,
+                Dataset = dataset,
+            }
+            : null;
 
     private static byte[] Write(DeviceMemory memory) => JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DeviceMemory);
 
