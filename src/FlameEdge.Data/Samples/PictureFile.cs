@@ -84,9 +84,7 @@ internal static class PictureFile
 
         var pixels = (long)info.Height * info.Width;
         var decoded = pixels / (PictureCodecs.ShrinksEarly(content) ? (long)Math.Pow(Math.Min(denominator, 8), 2) : 1);
-        var kept = pixels / denominator / denominator;
-
-        ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * BytesOfPixel(info)) + (kept * sizeof(float)));
+        ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * BytesOfPixel(info)));
         ReadingBudget.Current.Release(path, "picture");
 
         // A progressive JPEG holds all its coefficients, however much it is shrunk.
@@ -156,61 +154,57 @@ internal static class PictureFile
 
     private static byte[] Resized(IDecodedImage image, PlaneResizer resizer, PictureForm form)
     {
-        var shape = form.Shape;
-        var picture = new byte[shape[0] * shape[1] * shape[2]];
-        var plane = ArrayPool<float>.Shared.Rent(image.Width * image.Height);
-        for (var channel = 0; channel < shape[0]; channel++)
+        var picture = new byte[form.Bytes];
+        var colours = form.Shape[0] == 1 || image.Channels <= 2 ? 1 : 3;
+        var length = image.Width * image.Channels;
+        resizer.Write(colours, ReadLine, picture);
+
+        // A grey picture has the same plane in each channel.
+        var plane = form.Shape[1] * form.Shape[2];
+        for (var channel = colours; channel < form.Shape[0]; channel++)
         {
-            var levels = plane.AsSpan(0, image.Width * image.Height);
-            int? colour = shape[0] == 1 ? null : channel;
-            if (
-                image is { SampleFormat: SampleFormat.UInt8, Channels: 1 } or { SampleFormat: SampleFormat.UInt8, Channels: 3 }
-                && image.Channels <= shape[0]
-            )
+            Array.Copy(picture, 0, picture, channel * plane, plane);
+        }
+
+        return picture;
+
+        void ReadLine(int line, Span<float> levels)
+        {
+            if (image.SampleFormat != SampleFormat.UInt8)
             {
-                CopyPlane(image.Pixels[(channel % image.Channels)..], image.Channels, levels);
+                var pixels = MemoryMarshal.Cast<byte, ushort>(image.Pixels).Slice(line * length, length);
+                WriteLevels(pixels, image.Channels, colours, (1 << (form.Bits ?? 16)) - 1, levels);
             }
-            else if (image.SampleFormat == SampleFormat.UInt8)
+            else if (image.Channels != colours)
             {
-                WritePlane(image.Pixels, image.Channels, colour, byte.MaxValue, levels);
+                WriteLevels(image.Pixels.Slice(line * length, length), image.Channels, colours, byte.MaxValue, levels);
             }
             else
             {
-                WritePlane(MemoryMarshal.Cast<byte, ushort>(image.Pixels), image.Channels, colour, (1 << (form.Bits ?? 16)) - 1, levels);
+                TensorPrimitives.ConvertChecked(image.Pixels.Slice(line * length, length), levels);
             }
-
-            resizer.Write(levels, picture.AsSpan(channel * shape[1] * shape[2], shape[1] * shape[2]));
-        }
-
-        ArrayPool<float>.Shared.Return(plane);
-        return picture;
-    }
-
-    // The frames of cameras need no conversion.
-    private static void CopyPlane(ReadOnlySpan<byte> pixels, int channels, Span<float> levels)
-    {
-        for (var at = 0; at < levels.Length; at++)
-        {
-            levels[at] = pixels[at * channels];
         }
     }
 
     // Writes levels from 0 to 255. Grey follows ITU-R BT.601, and what is transparent lies on white.
-    private static void WritePlane<T>(ReadOnlySpan<T> pixels, int channels, int? colour, float white, Span<float> levels)
+    private static void WriteLevels<T>(ReadOnlySpan<T> pixels, int channels, int colours, float white, Span<float> levels)
         where T : struct, System.Numerics.IBinaryInteger<T>, System.Numerics.IMinMaxValue<T>
     {
         var full = float.CreateTruncating(T.MaxValue);
-        for (var at = 0; at < levels.Length; at++)
+        for (var at = 0; at * channels < pixels.Length; at++)
         {
             var pixel = pixels.Slice(at * channels, channels);
-            var level =
-                channels <= 2 ? float.CreateTruncating(pixel[0])
-                : colour is { } one ? float.CreateTruncating(pixel[one])
-                : (0.299f * float.CreateTruncating(pixel[0]))
-                    + (0.587f * float.CreateTruncating(pixel[1]))
-                    + (0.114f * float.CreateTruncating(pixel[2]));
             var opacity = channels % 2 == 0 ? float.CreateTruncating(pixel[^1]) / full : 1;
-            levels[at] = ((level * opacity) + (white * (1 - opacity))) * (byte.MaxValue / white);
+            for (var colour = 0; colour < colours; colour++)
+            {
+                var level =
+                    channels <= 2 || colours > 1
+                        ? float.CreateTruncating(pixel[colour])
+                        : (0.299f * float.CreateTruncating(pixel[0]))
+                            + (0.587f * float.CreateTruncating(pixel[1]))
+                            + (0.114f * float.CreateTruncating(pixel[2]));
+                levels[(at * colours) + colour] = ((level * opacity) + (white * (1 - opacity))) * (byte.MaxValue / white);
+            }
         }
     }
 }

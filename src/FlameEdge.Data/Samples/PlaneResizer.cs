@@ -1,38 +1,42 @@
 using System.Buffers;
 using System.Numerics.Tensors;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace FlameEdge.Data.Samples;
 
 /// <summary>
-/// Resizes one channel of a picture with a triangle filter, which is wider where the picture shrinks. That is the bilinear filter of
-/// Pillow and of torchvision, so a network from there sees the pixels that it expects.
+/// Resizes a picture with a triangle filter, which is wider where the picture shrinks. That is the bilinear filter of Pillow and of
+/// torchvision, so a network from there sees the pixels that it expects.
 /// </summary>
+/// <remarks>It multiplies and adds in two steps, because a fused one would give other bits on other processors.</remarks>
 internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int height, int width)
 {
+    // The channels of a pixel are the first lanes of one vector.
+    private const int Lanes = 4;
+
     private (int First, float[] Weights, double Total)[]? _across;
 
-    /// <summary>Writes the resized channel.</summary>
-    /// <param name="levels">[lines, columns], from 0 to 255.</param>
-    /// <param name="plane">[height, width]</param>
-    public void Write(ReadOnlySpan<float> levels, Span<byte> plane)
+    /// <summary>Writes the resized channels.</summary>
+    /// <param name="channels">1 or 3.</param>
+    /// <param name="readLine">Writes the levels of a line: [columns, channels], from 0 to 255.</param>
+    /// <param name="planes">[channels, height, width]</param>
+    public void Write(int channels, Action<int, Span<float>> readLine, Span<byte> planes)
     {
-        var fromWidth = columns.Count;
-        if (lines.Count == height && fromWidth == width)
-        {
-            for (var at = 0; at < plane.Length; at++)
-            {
-                plane[at] = Rounded(levels[at]);
-            }
-
-            return;
-        }
-
         // One line of the result needs only two lines of memory, whatever the sizes are.
-        var buffer = ArrayPool<float>.Shared.Rent(2 * fromWidth);
-        var line = buffer.AsSpan(0, fromWidth);
-        var weighted = buffer.AsSpan(fromWidth, fromWidth);
+        var length = columns.Count * channels;
+        var buffer = ArrayPool<float>.Shared.Rent((2 * length) + Lanes);
+        var levels = buffer.AsSpan(0, length);
+        var line = buffer.AsSpan(length, length + Lanes);
         for (var y = 0; y < height; y++)
         {
+            if (lines.Count == height && columns.Count == width)
+            {
+                readLine(y, levels);
+                CopyLine(levels, channels, planes[(y * width)..]);
+                continue;
+            }
+
             line.Clear();
             var down = new Reach(y, lines, height);
             var total = 0f;
@@ -40,32 +44,56 @@ internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int heigh
             {
                 var weight = down.WeightOf(from);
                 total += weight;
-                // Two steps, because a fused one would give other bits on other processors.
-                TensorPrimitives.Multiply(levels.Slice(from * fromWidth, fromWidth), weight, weighted);
-                TensorPrimitives.Add(line, weighted, line);
+                readLine(from, levels);
+                TensorPrimitives.Multiply(levels, weight, levels);
+                TensorPrimitives.Add(line[..length], levels, line);
             }
 
-            WriteLine(line, total, plane.Slice(y * width, width));
+            WriteLine(line, channels, total, planes[(y * width)..]);
         }
 
         ArrayPool<float>.Shared.Return(buffer);
     }
 
-    private static byte Rounded(double level) => (byte)Math.Clamp(level + 0.5, 0, byte.MaxValue);
+    // No level is large enough to overflow, and NaN gives 0 on each processor.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static byte Rounded(double level) =>
+        (byte)Math.Min(Math.Max(double.ConvertToIntegerNative<int>(level + 0.5), 0), byte.MaxValue);
 
-    private void WriteLine(ReadOnlySpan<float> line, float weightOfLine, Span<byte> pixels)
+    private void CopyLine(ReadOnlySpan<float> levels, int channels, Span<byte> pixels)
+    {
+        for (var channel = 0; channel < channels; channel++)
+        {
+            var plane = pixels.Slice(channel * height * width, width);
+            for (var x = 0; x < plane.Length; x++)
+            {
+                plane[x] = Rounded(levels[(x * channels) + channel]);
+            }
+        }
+    }
+
+    private void WriteLine(ReadOnlySpan<float> line, int channels, double weightOfLine, Span<byte> pixels)
     {
         _across ??= [.. Enumerable.Range(0, width).Select(x => new Reach(x, columns, width).Weights())];
         for (var x = 0; x < width; x++)
         {
             var (first, weights, total) = _across[x];
-            var sum = 0.0;
+            var redGreen = Vector128<double>.Zero;
+            var blue = Vector128<double>.Zero;
             for (var at = 0; at < weights.Length; at++)
             {
-                sum += weights[at] * line[first + at];
+                var weighted = Vector128.Create(line.Slice((first + at) * channels, Lanes)) * weights[at];
+                redGreen += Vector128.WidenLower(weighted);
+                blue += Vector128.WidenUpper(weighted);
             }
 
-            pixels[x] = Rounded(sum / total / weightOfLine);
+            redGreen = redGreen / total / weightOfLine;
+            pixels[x] = Rounded(redGreen[0]);
+            if (channels > 1)
+            {
+                pixels[(height * width) + x] = Rounded(redGreen[1]);
+                pixels[(2 * height * width) + x] = Rounded(blue[0] / total / weightOfLine);
+            }
         }
     }
 

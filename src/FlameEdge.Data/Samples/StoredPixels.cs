@@ -6,25 +6,25 @@ namespace FlameEdge.Data.Samples;
 /// <remarks>One thread adds all pictures before any is read. The file ends with the last reference to this object.</remarks>
 internal sealed class StoredPixels(ScratchFile file, int bytesEach)
 {
-    // The temporary folder may be in memory.
+    // The temporary folder may be in memory, or on flash that wears.
     private const int MemoryShare = 8;
 
     // The results of the run may need the same disk.
     private const int DiskShare = 2;
 
-    /// <summary>Room for some pictures; null if they are too many, without a temporary folder, or on an agent, whose flash wears.</summary>
+    /// <summary>Room for some pictures; null if they are too many, or without a temporary folder.</summary>
+    /// <remarks>An agent has no memory to spare for a folder in memory.</remarks>
     public static StoredPixels? For(int count, PictureForm form)
     {
-        if (ReadingBudget.Current.LimitBytes is not null)
-        {
-            return null;
-        }
-
         try
         {
             var folder = Path.GetTempPath();
-            var most = MostBytes(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, new DriveInfo(folder).AvailableFreeSpace);
-            return count * form.Bytes > most ? null : new(new(folder, static error => error), (int)form.Bytes);
+            var drive = new DriveInfo(folder);
+            var limit = ReadingBudget.Current.LimitBytes;
+            var most = MostBytes(limit ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, drive.AvailableFreeSpace);
+            return count * form.Bytes > most || (limit is not null && drive.DriveType == DriveType.Ram)
+                ? null
+                : new(new(folder, static error => error), (int)form.Bytes);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {

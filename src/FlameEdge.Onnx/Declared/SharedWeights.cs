@@ -7,8 +7,8 @@ namespace FlameEdge.Onnx.Declared;
 /// <summary>Keeps the stored tensors of a file once in memory, however many workers of this process open it. Thread-safe.</summary>
 internal static class SharedWeights
 {
-    // Below this size, the copies of a file are not worth a collection.
-    private const int LargeBytes = 8 << 20;
+    /// <summary>Below this size, the copies of a file are not worth a collection.</summary>
+    public const int LargeBytes = 8 << 20;
 
     private static readonly Lock s_gate = new();
     private static readonly Dictionary<string, WeakReference<ByteString>> s_known = new(StringComparer.Ordinal);

@@ -1,6 +1,9 @@
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
+using FlameEdge.Onnx.Format;
+using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Frozen;
@@ -14,6 +17,9 @@ internal sealed class FrozenFront : IDisposable
     // Small rows are computed together, and a large picture alone.
     private const int BlockValues = 1 << 16;
     private const int BlockRows = 32;
+
+    private static readonly Lock s_checking = new();
+    private static string? s_checked;
 
     private readonly ConditionalWeakTable<Dataset, Dataset> _outputs = [];
     private readonly FrozenLayers _layers;
@@ -40,9 +46,8 @@ internal sealed class FrozenFront : IDisposable
         }
 
         var front = new FrozenFront(new(layers, model.Graph.Name, model.SampleShape, threads), model.SampleShape, head);
-        if (front.KeepsRowsApart())
+        if (front.IsChecked(layers))
         {
-            front._layers.Rest();
             return front;
         }
 
@@ -66,6 +71,8 @@ internal sealed class FrozenFront : IDisposable
                 yield return output;
             }
         }
+
+        _layers.Rest();
     }
 
     public void Dispose()
@@ -89,6 +96,24 @@ internal sealed class FrozenFront : IDisposable
             var count = Math.Min(size, data.Count - (row - place));
             var values = blocks[block] ??= _layers.Run(data, row - place, count);
             values.AsSpan(place * _width, _width).CopyTo(output);
+        }
+    }
+
+    // The workers of a process open the same layers at the same time. Only the first one runs them, which needs a session.
+    private bool IsChecked(ModelProto layers)
+    {
+        using var hash = SHA256.Create();
+        using (var bytes = new CryptoStream(Stream.Null, hash, CryptoStreamMode.Write))
+        {
+            layers.WriteTo(bytes);
+        }
+
+        var key = $"{Convert.ToHexString(hash.Hash ?? [])} {string.Join(' ', _sampleShape)} {_width}";
+        lock (s_checking)
+        {
+            s_checked = key == s_checked || KeepsRowsApart() ? key : null;
+            _layers.Rest();
+            return s_checked is not null;
         }
     }
 

@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Files;
 using FlameEdge.Models;
+using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Training;
 using Microsoft.ML.OnnxRuntime;
@@ -20,7 +22,7 @@ internal sealed class FrozenLayers(ModelProto layers, string name, IReadOnlyList
     /// <summary>The outputs of rows.</summary>
     public float[] Run(ReadOnlyMemory<float> rows, int count)
     {
-        _session ??= Sessions.OpenBuilt(layers, name, threads);
+        _session ??= Open();
         long[] shape = [count, .. sampleShape.Select(static size => (long)size)];
         using var samples = OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, MemoryMarshal.AsMemory(rows), shape);
         using var outputs = _session.Run(_options, _session.InputNames, [samples], _session.OutputNames);
@@ -39,5 +41,16 @@ internal sealed class FrozenLayers(ModelProto layers, string name, IReadOnlyList
     {
         _options.Dispose();
         _session?.Dispose();
+    }
+
+    private InferenceSession Open()
+    {
+        var session = Sessions.OpenBuilt(layers, name, threads, takesPixels: sampleShape.Count == 3);
+        if (layers.CalculateSize() > SharedWeights.LargeBytes)
+        {
+            HeapRoom.GiveBack(); // The session was opened from a copy of the weights.
+        }
+
+        return session;
     }
 }

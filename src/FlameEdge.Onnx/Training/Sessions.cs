@@ -22,14 +22,16 @@ internal static class Sessions
     private static readonly Lock s_registering = new();
 
     /// <summary>Opens a graph that this library has built from a checked model. It may contain our own operators.</summary>
+    /// <param name="takesPixels">True if the values take megabytes. Without an arena, all sessions use the same room for them.</param>
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
-    public static InferenceSession OpenBuilt(ModelProto model, string name, int threads = 1)
+    public static InferenceSession OpenBuilt(ModelProto model, string name, int threads = 1, bool takesPixels = false)
     {
         WindowsRuntime.Start();
         using var options = new SessionOptions();
 
         // The first run fills the runtime's arena. A memory pattern would allocate the same room again for the later runs.
         options.EnableMemoryPattern = false;
+        options.EnableCpuMemArena = !takesPixels;
         var isLarge = model.Graph.Node.Count > MostOptimizedNodes;
         var hasUnclearShapes = isLarge && model.Graph.Node.Count(static node => node.OpType == "Shape") > MostComputedShapes;
         var bytes = (hasUnclearShapes ? WithoutShapes(model) : model).ToByteArray();
