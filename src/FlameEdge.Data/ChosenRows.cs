@@ -1,3 +1,4 @@
+using System.Collections;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -62,6 +63,29 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         return rows;
     }
 
+    /// <summary>The rows that pass a test; the same array if all do. It allocates nothing but the result.</summary>
+    public static int[] Where(int[] rows, Predicate<int> passes)
+    {
+        var passed = new BitArray(rows.Length);
+        var count = 0;
+        for (var at = 0; at < rows.Length; at++)
+        {
+            passed[at] = passes(rows[at]);
+            count += passed[at] ? 1 : 0;
+        }
+
+        var kept = count == rows.Length ? rows : new int[count];
+        for (var at = rows.Length - 1; kept != rows && at >= 0; at--)
+        {
+            if (passed[at])
+            {
+                kept[--count] = rows[at];
+            }
+        }
+
+        return kept;
+    }
+
     /// <summary>Describes the rows. Adds the sums for a pooled scale if the dataset reports them.</summary>
     public DataReport Report(DatasetSpec dataset)
     {
@@ -106,7 +130,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         {
             // A label measured after the cut would leak the held-out data into training.
             var first = held.AggregateBy(table.FileOf, int.MaxValue, Math.Min).ToDictionary();
-            learned = Array.FindAll(learned, row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut));
+            learned = Where(learned, row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut));
         }
 
         var apart = table.Apart(learned, () => HeldOfAllParts(dataset, source, held));

@@ -54,6 +54,21 @@ internal sealed class SharedCache(long budgetBytes)
         return value;
     }
 
+    /// <summary>Removes the finished values that pass a test.</summary>
+    public void Drop(Predicate<object> isSpare)
+    {
+        lock (_gate)
+        {
+            foreach (
+                var (key, entry) in _entries.Where(pair => pair.Value.Value.IsValueCreated && isSpare(pair.Value.Value.Value)).ToList()
+            )
+            {
+                _entries.Remove(key);
+                _bytes -= entry.Bytes;
+            }
+        }
+    }
+
     private object? Held(string key)
     {
         lock (_gate)

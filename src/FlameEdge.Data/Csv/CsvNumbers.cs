@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
@@ -51,7 +52,7 @@ internal sealed class CsvNumbers
 
         Rows =
             kept.Count == selected.Count ? selected
-            : kept.Count > 0 ? selected.Of([.. kept], tables)
+            : kept.Count > 0 ? selected.Of(CollectionsMarshal.AsSpan(kept), tables)
             : throw NoRows(tables[0], times);
         Warnings = [.. tables.Select((table, at) => LostOf(table, lost[at], selected.CountOf(at))).OfType<DataText>()];
     }

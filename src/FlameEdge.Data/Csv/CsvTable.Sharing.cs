@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using FlameEdge.Data.Csv.Times;
+
 namespace FlameEdge.Data.Csv;
 
 // How the tables of one file share their columns. Only FileTables calls these methods, before it hands a table out.
@@ -9,6 +12,9 @@ internal sealed partial class CsvTable
     // False if the file was read again with other decimal marks. These then depend on which columns were read.
     private bool _hasFirstMarks;
     private bool _lacksRequired;
+
+    /// <summary>The times that <see cref="TimeStamps"/> has read from texts. Tables with the same rows share them.</summary>
+    public ConcurrentDictionary<string, TimeStamps> Stamps { get; private init; } = new(concurrencyLevel: 1, capacity: 1);
 
     private IEnumerable<TextColumn> AllTexts => _texts.Values.Concat(_spare.Values.Select(static spare => spare.Column));
 
@@ -29,6 +35,7 @@ internal sealed partial class CsvTable
             _notes = _notes,
             _worded = _worded,
             _cells = _cells,
+            Stamps = Stamps,
         };
         foreach (var name in table._numbers.Keys.ToList())
         {

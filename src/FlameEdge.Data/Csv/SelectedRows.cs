@@ -48,9 +48,6 @@ internal sealed class SelectedRows
     /// <summary>The number of a table's first selected row.</summary>
     public int StartOf(int table) => _starts[table];
 
-    /// <summary>The selected rows of a table, ascending.</summary>
-    public int[] RowsOf(int table) => _rows[table] ?? ChosenRows.All(CountOf(table));
-
     /// <summary>The selected rows of a table, ascending; null if all are selected.</summary>
     public int[]? SomeOf(int table) => _rows[table];
 
@@ -62,7 +59,7 @@ internal sealed class SelectedRows
     }
 
     /// <summary>Some of the rows, by their ascending numbers.</summary>
-    public SelectedRows Of(int[] places, IReadOnlyList<CsvTable> tables) => new(Among(places), tables);
+    public SelectedRows Of(ReadOnlySpan<int> places, IReadOnlyList<CsvTable> tables) => new(Among(places), tables);
 
     /// <summary>
     /// Applies the conditions on columns, then those on the index. The index counts over all files, or over the files of each gateway.
@@ -107,7 +104,7 @@ internal sealed class SelectedRows
     }
 
     // The rows at ascending places, by table.
-    private int[][] Among(int[] places)
+    private int[][] Among(ReadOnlySpan<int> places)
     {
         var taken = new int[_rows.Length][];
         var at = 0;
@@ -119,7 +116,11 @@ internal sealed class SelectedRows
                 at++;
             }
 
-            taken[table] = Array.ConvertAll(places[from..at], place => this[place].Row);
+            taken[table] = places[from..at].ToArray();
+            foreach (ref var place in taken[table].AsSpan())
+            {
+                place = this[place].Row;
+            }
         }
 
         return taken;

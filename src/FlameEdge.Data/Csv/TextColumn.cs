@@ -10,15 +10,19 @@ namespace FlameEdge.Data.Csv;
 /// <param name="composes">True to keep and compare texts in their composed Unicode form.</param>
 internal sealed class TextColumn(string name, int index, MissingMarks missing, bool composes)
 {
+    // An entry of the dictionary of codes.
+    private const long CodeBytes = 28;
+
     private readonly Dictionary<string, int> _codes = new(StringComparer.Ordinal);
-    private readonly List<string> _distinct = [];
-    private readonly List<int> _firstLines = [];
+    private DistinctTexts _distinct = new();
+    private readonly RowLines _firstLines = new();
     private byte[] _small = new byte[64];
     private int[]? _large;
     private long[] _clearedCounts = [];
     private int _count;
     private int _lastCode = -1;
-    private long _chars;
+    private string _last = string.Empty;
+    private long _codeBytes;
 
     // While each text comes after the one before, as time stamps do, it is new. The texts then need no entry in the codes.
     private bool _areAscending = true;
@@ -32,7 +36,7 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     public bool HasOtherForms { get; private set; }
 
     /// <summary>Roughly the memory of the column.</summary>
-    public long Bytes => (_chars * 2) + (_distinct.Count * (_areAscending ? 36L : 64L)) + _small.Length + (4L * (_large?.Length ?? 0));
+    public long Bytes => _distinct.Bytes + _firstLines.Bytes + _codeBytes + _small.Length + (4L * (_large?.Length ?? 0));
 
     /// <summary>The index in <see cref="Distinct"/> of a row's text.</summary>
     public int Code(int row) => _large is null ? _small[row] : _large[row];
@@ -64,9 +68,10 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     public void Add(CsvRecords records)
     {
         var cell = records[index];
-        if (_lastCode < 0 || !cell.SequenceEqual(_distinct[_lastCode]))
+        if (_lastCode < 0 || !cell.SequenceEqual(_last))
         {
             _lastCode = IsNext(cell) ? New(cell.ToString(), records.Line) : CodeOf(cell, records.Line);
+            _last = _distinct[_lastCode];
         }
 
         Append(_lastCode);
@@ -78,7 +83,9 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     public bool[] Matching(string text)
     {
         var wanted = composes ? ComposedText.Of(text.Trim()) : text.Trim();
-        var exact = _areAscending ? _distinct.BinarySearch(wanted, StringComparer.Ordinal) : _codes.GetValueOrDefault(wanted, -1);
+        var exact = _areAscending
+            ? Enumerable.Range(0, _distinct.Count).FirstOrDefault(code => _distinct[code] == wanted, -1)
+            : _codes.GetValueOrDefault(wanted, -1);
         if (exact >= 0 || !TryNumber(text, out var number))
         {
             return [.. _distinct.Select((_, code) => code == exact)];
@@ -106,27 +113,27 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
 
     private bool IsNext(ReadOnlySpan<char> cell) =>
-        _areAscending
-        && (_distinct is not [.., var last] || cell.SequenceCompareTo(last) > 0)
-        && Ascii.IsValid(cell)
-        && !missing.IsTextMissing(cell);
+        _areAscending && (_lastCode < 0 || cell.SequenceCompareTo(_last) > 0) && Ascii.IsValid(cell) && !missing.IsTextMissing(cell);
 
     private int New(string text, int line)
     {
         _distinct.Add(text);
         _firstLines.Add(line);
-        _chars += text.Length;
+        if (_areAscending)
+        {
+            _distinct.Pack();
+        }
+
         return _distinct.Count - 1;
     }
 
     private int CodeOf(ReadOnlySpan<char> cell, int line)
     {
-        for (var known = 0; _areAscending && known < _distinct.Count; known++)
+        if (_areAscending)
         {
-            _codes.Add(_distinct[known], known);
+            MakeCodes();
         }
 
-        _areAscending = false;
         var lookup = _codes.GetAlternateLookup<ReadOnlySpan<char>>();
         if (lookup.TryGetValue(cell, out var code))
         {
@@ -137,12 +144,12 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
         if (text.Length > 0 && missing.IsTextMissing(cell))
         {
             code = CodeOf([], line);
-            _chars += text.Length;
+            _codeBytes += 2L * text.Length;
         }
         else if (composes && ComposedText.Of(text) is var composed && composed != text)
         {
             code = CodeOf(composed, line);
-            _chars += text.Length;
+            _codeBytes += 2L * text.Length;
             HasOtherForms = true;
         }
         else
@@ -151,7 +158,23 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
         }
 
         _codes.Add(text, code);
+        _codeBytes += CodeBytes;
         return code;
+    }
+
+    // The codes need each text as a string, so the list shares these.
+    private void MakeCodes()
+    {
+        var unpacked = new DistinctTexts();
+        foreach (var text in _distinct)
+        {
+            _codes.Add(text, unpacked.Count);
+            unpacked.Add(text);
+        }
+
+        _distinct = unpacked;
+        _codeBytes = CodeBytes * _codes.Count;
+        _areAscending = false;
     }
 
     // Uses one byte per row while there are few distinct texts, as in a column of classes.

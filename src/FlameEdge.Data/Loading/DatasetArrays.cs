@@ -10,6 +10,9 @@ namespace FlameEdge.Data.Loading;
 /// <summary>Copies the chosen rows of a table into the feature and label arrays of a dataset.</summary>
 internal static class DatasetArrays
 {
+    // A dataset that shares the values of its source keeps all of them in memory, so it must have at least an eighth of the rows.
+    private const int SharedShare = 8;
+
     /// <summary>Makes the dataset of the chosen rows.</summary>
     /// <param name="description">Has the scale of measured labels and the weights of classes; null if the job has none.</param>
     public static Dataset Of(
@@ -32,7 +35,7 @@ internal static class DatasetArrays
                 {
                     Labels = [.. labels.Select(static label => label.Scaled)],
                 };
-        var measured = isOwnTarget ? null : all?.Of(rows);
+        var measured = isOwnTarget || all is null ? null : MeasuredOf(all, rows, table.Count);
         return table.IsCompact
             ? new(dataset.Id.Value, table.SampleShape, outputs, (row, features) => Copy(table, rows[row], statistics, features), classes)
             {
@@ -46,6 +49,29 @@ internal static class DatasetArrays
                 IsOwnTarget = isOwnTarget,
                 ClassWeights = description?.ClassWeights,
             };
+    }
+
+    // The learned and the held-out rows of one file are two stretches, and need no copy.
+    private static MeasuredLabels MeasuredOf(MeasuredLabels all, int[] rows, int count)
+    {
+        var following = 0;
+        while (following < rows.Length && rows[following] == rows[0] + following)
+        {
+            following++;
+        }
+
+        return following < rows.Length || following <= count / SharedShare
+            ? all.Of(rows)
+            : all with
+            {
+                Values = Stretch(all.Values),
+                Last = Stretch(all.Last),
+                LastWeek = Stretch(all.LastWeek),
+                LabelledBefore = default,
+            };
+
+        ReadOnlyMemory<double> Stretch(ReadOnlyMemory<double> values) =>
+            values.IsEmpty ? values : values.Slice(rows[0] * all.Width, rows.Length * all.Width);
     }
 
     // The same steps as in Features, for one row.

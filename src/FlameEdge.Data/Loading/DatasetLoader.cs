@@ -7,6 +7,7 @@ using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -30,6 +31,9 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     private const int MaxAttempts = 16;
     private const int RunShare = 4;
 
+    // A smaller heap is not worth a collection.
+    private const int LargeHeapBytes = 16 << 20;
+
     private static readonly string[] s_standardizeKinds = ["none", "local", "pooled", "given"];
 
     private readonly SourceTables _sources = new(new SharedCache(cacheBytes), new(folder: null, TimeProvider.System));
@@ -46,6 +50,17 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     /// <summary>Some columns of one path of a csv source. Surveys call this, and the job then finds the columns parsed.</summary>
     /// <exception cref="DatasetException">The file is missing or broken.</exception>
     public CsvTable TableOf(SourceSpec source, string path, CsvColumns columns) => _sources.TableOf(source, path, columns);
+
+    /// <summary>Drops what is cached, before other work needs the memory. A later call reads the files again.</summary>
+    /// <param name="keepsFiles">True to keep the parsed columns, and drop only what was made of them.</param>
+    public void Release(bool keepsFiles = false)
+    {
+        _sources.Cache.Drop(value => !(keepsFiles && value is FileTables));
+        if (GC.GetTotalMemory(forceFullCollection: false) > LargeHeapBytes)
+        {
+            HeapRoom.GiveBack();
+        }
+    }
 
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
     /// <exception cref="DatasetException">
@@ -109,14 +124,15 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     }
 
     /// <summary>Loads a dataset by the description that a job's workers agreed on: columns and classes are matched by name.</summary>
+    /// <param name="some">Takes the dataset's rows, and returns those to load; null for all.</param>
     /// <returns>The rows, and what was left out of them or counts as missing.</returns>
     /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
-    public DescribedRows Load(DatasetSpec dataset, DataDescription description)
+    public DescribedRows Load(DatasetSpec dataset, DataDescription description, Func<int[], int[]>? some = null)
     {
         var chosen = Open(By(dataset, description) with { HasFormerRules = description.Rules == DataRules.Former }, description);
         var report = chosen.Table.Report(chosen.Rows);
         List<string> leftOut = [];
-        var rows = Make(dataset, chosen, description, leftOut);
+        var rows = Make(dataset, some is null ? chosen : chosen with { Rows = some(chosen.Rows) }, description, leftOut);
         return new DescribedRows(rows, [.. report.Warnings, .. leftOut]) { WarningsForOthers = [.. report.WarningsForOthers, .. leftOut] };
     }
 
@@ -241,7 +257,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         };
 
     // Autoencoders and textures have no limit in their predictors, but a failed read must not ruin their training.
-    private static FeatureStatistics? ForRows(FeatureStatistics? figures, RowTable table, int[] rows, DataDescription? description) =>
+    private static FeatureStatistics? ForRows(FeatureStatistics? figures, RowTable table, ChosenRows rows, DataDescription? description) =>
         figures is null
             ? null
             : description switch
@@ -249,7 +265,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
                 { LimitsFeatures: true } => figures with { LimitsFeatures = true },
                 { SkipsFailedReads: true } and ({ PredictsInput: true } or { IsTexture: true }) => figures with
                 {
-                    Failed = FailedCells.In(table, rows),
+                    Failed = FailedCells.In(table, [.. rows.Learned, .. rows.Held]),
                 },
                 _ => figures,
             };
@@ -274,7 +290,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             "pooled" or "given" => DescribedFigures.Of(description) ?? DescribedFigures.Of(Complete(dataset, description)),
             _ => throw NoStandardization(dataset),
         };
-        statistics = ForRows(statistics, table, [.. chosen.Learned, .. chosen.Held], description);
+        statistics = ForRows(statistics, table, chosen, description);
         return DatasetArrays.Of(dataset, table, rows, classCount, statistics, description);
     }
 
@@ -286,7 +302,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         dataset = By(dataset, description);
         var chosen = ChosenRows.Of(dataset, table);
         table = chosen.Floored(dataset.Floor, table);
-        figures = ForRows(figures ?? StatisticsOf(dataset, table, chosen.Learned), table, [.. chosen.Learned, .. chosen.Held], description);
+        figures = ForRows(figures ?? StatisticsOf(dataset, table, chosen.Learned), table, chosen, description);
         return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, figures, description);
     }
 

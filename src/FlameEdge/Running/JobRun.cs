@@ -94,6 +94,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var events = await EventsAsync(fleet, cancellationToken);
         using var fetched = new FetchedSources(folder.Path, request.Time);
         var loader = request.Loader ?? new DatasetLoader(fetched);
+        results.Release = parts.Tool is null ? null : () => loader.Release();
         await using var telemetry = await TelemetryAsync(fleet, folder, cancellationToken);
         await using var paced = RepeatableRounds.AreIn(request, plan, parts.Roles) ? new PacedState(folder.State, request.Time) : null;
         var setup = new JobSetup

@@ -64,6 +64,9 @@ internal sealed class RunResults(
     /// <inheritdoc cref="RunRequest.Doubts"/>
     public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
 
+    /// <summary>Frees what the run has read, before the plots of its only experiment need the memory.</summary>
+    public Action? Release { get; set; }
+
     /// <summary>True if a failed run writes to <c>failed/</c> when the folder has an earlier run's model.</summary>
     public bool KeepsEarlierModel { get; init; }
 
@@ -109,6 +112,7 @@ internal sealed class RunResults(
     public void JobEnded(WorkerId worker, JobEnd end)
     {
         var experiment = plan.Servers.Count > 1 ? plan.Experiment(plan.Find(worker)!) : null; // The worker has run, so the plan has it.
+        (experiment is null ? Release : null)?.Invoke();
         string[] more = end.State == "completed" ? [.. Doubts?.Invoke(end.Description) ?? []] : [];
         var result = new JobResult
         {

@@ -48,7 +48,9 @@ internal sealed class InputTrial(JobSpec job, ModelSpec model, DataDescription d
         Dataset? Rows(DataDescription description, bool isScored) =>
             JoinedRows.Of([
                 .. datasets.Select(one =>
-                    Thinned(Read(one, () => loader.Load(one with { IsScored = isScored }, description)).Rows, MaxRows / datasets.Length)
+                    Read(one, () =>
+                        loader.Load(one with { IsScored = isScored }, description, rows => Thinned(rows, MaxRows / datasets.Length))
+                    ).Rows
                 ),
             ]);
 
@@ -73,10 +75,10 @@ internal sealed class InputTrial(JobSpec job, ModelSpec model, DataDescription d
         feature is { IsHistory: true, Mean: { } mean, Deviation: { } deviation } ? (float)(-mean[part] / deviation[part]) : null;
 
     // A fixed step could meet the same hour of each day, so the rows are drawn.
-    private static Dataset Thinned(Dataset rows, int most)
+    private static int[] Thinned(int[] rows, int most)
     {
         var random = new PortableRandom(1);
-        return rows.Count <= most ? rows : rows.Of([.. Enumerable.Range(0, rows.Count).Where(_ => random.Uniform(0, rows.Count) < most)]);
+        return rows.Length <= most ? rows : Array.FindAll(rows, _ => random.Uniform(0, rows.Length) < most);
     }
 
     private static Dataset Narrowed(Dataset rows, int[] places, float?[]? replaced = null)

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Cuts one series into stretches in which time goes forward. 'ahead' and 'lags' never reach into another stretch.</summary>
@@ -100,6 +102,7 @@ internal sealed class Stretches
         List<double> steps = [];
         foreach (var rows in lists)
         {
+            steps.EnsureCapacity(steps.Count + rows.Length);
             for (var at = 1; at < rows.Length; at++)
             {
                 if (times[rows[at]] > times[rows[at - 1]])
@@ -109,7 +112,12 @@ internal sealed class Stretches
             }
         }
 
-        steps.Sort();
+        // At a fixed rate all steps are equal.
+        if (steps.Count > 0 && CollectionsMarshal.AsSpan(steps).ContainsAnyExcept(steps[0]))
+        {
+            steps.Sort();
+        }
+
         return steps;
     }
 

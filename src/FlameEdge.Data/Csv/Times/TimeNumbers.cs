@@ -29,6 +29,18 @@ internal static class TimeNumbers
     /// <summary>The seconds of dates such as 2026020213, and of times since 1970; null for other numbers.</summary>
     public static double[]? OfStamps(double[] values) => OfDates(values) ?? OfEpoch(values);
 
+    /// <summary>True if <see cref="OfStamps"/> cannot read a column, because over a fifth of it is below the first date.</summary>
+    public static bool AreTooSmall(NumberValues values)
+    {
+        var small = 0L;
+        for (var row = 0; row < values.Count && small * 5 <= values.Count; row++)
+        {
+            small += values[row] < 19_000_101 ? 1 : 0;
+        }
+
+        return small * 5 > values.Count;
+    }
+
     /// <summary>The clock of numbers that stand for dates; null for other numbers.</summary>
     public static WrittenClock? ClockOf(double[] values) =>
         OfDates(values) is { } dates ? new(dates)

@@ -51,6 +51,11 @@ internal sealed class TimeSearch
 
     private static bool HasStamps(NumberColumn column)
     {
+        if (!ColumnUse.HasTimeName(column) && TimeNumbers.AreTooSmall(column.Values))
+        {
+            return false;
+        }
+
         var values = column.Values.ToArray();
         if (TimeNumbers.OfStamps(values) is not { } times)
         {

@@ -33,7 +33,13 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     /// <summary>How a date was read, if all rows also allow another order of day and month; otherwise null.</summary>
     public string? Guess { get; init; }
 
-    /// <summary>Reads the times.</summary>
+    /// <summary>True if each row has a time both with its day first and with its month first.</summary>
+    public bool HasBothOrders { get; init; }
+
+    /// <summary>True if all texts have the form of <see cref="IsoTime"/>, which has no offset.</summary>
+    public bool AreIso { get; init; }
+
+    /// <summary>Reads the times. The tables of one file share those of its texts, so the caller must not change them.</summary>
     /// <param name="table">The file; its columns were kept as numbers and as texts.</param>
     /// <param name="columns">
     /// One column with time stamps; or a date and a time of day; or year, month and so on, down to the second.
@@ -48,7 +54,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         }
 
         NumberColumn[] numbers = [.. columns.Select(table.Numbers).OfType<NumberColumn>()];
-        return AreTexts(table, columns) ? OfTexts(table, columns, usual)
+        return AreTexts(table, columns)
+                ? table.Stamps.GetOrAdd($"{usual} {string.Join('\n', columns)}", _ => OfTexts(table, columns, usual))
             : numbers is [var only] ? OfNumbers(table, only)
             : new([.. Enumerable.Range(0, table.Count).Select(row => OfParts(numbers, row))], DependsOnRules: false);
     }
@@ -163,21 +170,36 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)];
         ClockForm? clock = table.HasFormerRules ? null : JoinedTime.FormOf(texts);
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row, clock)).Distinct());
-        var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
         var monthFirst = new double[table.Count];
-        var dayFirst = new double[table.Count];
-        var yearFirst = new double[table.Count];
         var isRewritten = false;
+        List<int> others = [];
         for (var row = 0; row < table.Count; row++)
         {
             var text = TextOf(texts, row, clock);
-            (double Month, double Day, double Year) times;
             if (IsoTime.Of(text) is { } usualForm)
             {
-                times = (SecondsOf(usualForm), double.NaN, double.NaN);
-                isRewritten = isRewritten || text != TextOf(texts, row);
+                monthFirst[row] = SecondsOf(usualForm);
+                isRewritten = isRewritten || (texts.Length > 1 && text != TextOf(texts, row));
             }
-            else if (!known.TryGetValue(text, out times))
+            else
+            {
+                others.Add(row);
+            }
+        }
+
+        if (others.Count == 0)
+        {
+            RequireWholeDays(table, monthFirst);
+            return new(monthFirst, isRewritten) { Clock = clock, AreIso = true };
+        }
+
+        var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
+        double[] dayFirst = [.. Enumerable.Repeat(double.NaN, table.Count)];
+        double[] yearFirst = [.. dayFirst];
+        foreach (var row in others)
+        {
+            var text = TextOf(texts, row, clock);
+            if (!known.TryGetValue(text, out var times))
             {
                 var (plain, more) = table.HasFormerRules ? (TimeTexts.Former(text), 0) : TimeTexts.Plain(text, isRange);
                 var day = DayFirst(plain);
@@ -194,10 +216,24 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             (monthFirst[row], dayFirst[row], yearFirst[row]) = times;
         }
 
+        return InBestOrder(
+            table,
+            columns,
+            usual,
+            [monthFirst, dayFirst, yearFirst],
+            new(monthFirst, isRewritten) { AreRanges = isRange, Clock = clock }
+        );
+    }
+
+    private static TimeStamps InBestOrder(CsvTable table, IReadOnlyList<string> columns, DateOrder? usual, double[][] all, TimeStamps form)
+    {
+        TextColumn[] texts = [.. columns.Select(table.Texts).OfType<TextColumn>()];
+        var (monthFirst, dayFirst, yearFirst) = (all[0], all[1], all[2]);
+
         // The order in 3/4/2025 is chosen for the whole column. The best order makes all cells valid, then keeps one direction, then has
         // the smallest steps.
         var former = FormerFit(dayFirst).CompareTo(FormerFit(monthFirst)) < 0 ? dayFirst : monthFirst;
-        var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
+        var best = table.HasFormerRules ? former : all.MinBy(Fit) ?? former;
         var asUsual = usual switch
         {
             DateOrder.MonthFirst => monthFirst,
@@ -206,14 +242,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             _ => null,
         };
         best = asUsual is not null && Fit(asUsual).CompareTo(Fit(best)) <= 0 ? asUsual : best;
-        if (!table.HasFormerRules && FirstAfternoon(best) is >= 0 and var afternoon)
-        {
-            throw SourceFile.Fault(
-                table.Place(afternoon),
-                "the hours run from 1 to 12 and start again on the same day; export the times with AM and PM, or with hours from 0 to 23"
-            );
-        }
-
+        RequireWholeDays(table, best);
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
             var order =
@@ -221,12 +250,13 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
                 : best == dayFirst ? DateOrder.DayFirst
                 : DateOrder.YearFirst;
             var guess = GuessOf(texts, best, dayFirst) ?? GuessOf(texts, best, monthFirst);
-            return new(best, isRewritten || best != former)
+            return form with
             {
+                Seconds = best,
+                DependsOnRules = form.DependsOnRules || best != former,
                 Order = order,
-                AreRanges = isRange,
-                Clock = clock,
                 Guess = guess,
+                HasBothOrders = Array.TrueForAll(monthFirst, double.IsFinite) && Array.TrueForAll(dayFirst, double.IsFinite),
             };
         }
 
@@ -235,6 +265,17 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             table.Place(odd),
             $"{Fault(table, columns, odd)}; write times like 2025-01-31 14:05, or name other columns under 'time'"
         );
+    }
+
+    private static void RequireWholeDays(CsvTable table, double[] times)
+    {
+        if (!table.HasFormerRules && FirstAfternoon(times) is >= 0 and var afternoon)
+        {
+            throw SourceFile.Fault(
+                table.Place(afternoon),
+                "the hours run from 1 to 12 and start again on the same day; export the times with AM and PM, or with hours from 0 to 23"
+            );
+        }
     }
 
     // The first row at which a clock of twelve hours without AM and PM steps from 12 back to 1; -1 for other clocks.

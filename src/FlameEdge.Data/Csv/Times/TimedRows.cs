@@ -52,10 +52,7 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
     /// <summary>Groups the rows that have a time by their texts in the given columns. Each group keeps the file's order.</summary>
     public List<int[]> SeriesBy(IEnumerable<TextColumn> columns)
     {
-        List<int[]> series =
-        [
-            [.. Enumerable.Range(0, Times.Length).Where(row => !double.IsNaN(Times[row]))],
-        ];
+        List<int[]> series = [ChosenRows.Where(ChosenRows.All(Times.Length), row => !double.IsNaN(Times[row]))];
         foreach (var column in columns)
         {
             series = [.. series.SelectMany(rows => rows.GroupBy(column.Code)).Select(static rows => rows.ToArray())];

@@ -58,7 +58,7 @@ internal sealed partial record WrittenClock(double[] Seconds, bool IsUtc = false
         // .NET completes a time without a date or a year from today's date.
         return DateWithYear().IsMatch(first)
             ? new(
-                [.. cells.Select((text, row) => stamps.Seconds[row] + stamps.OffsetOf(text))],
+                stamps.AreIso ? stamps.Seconds : [.. cells.Select((text, row) => stamps.Seconds[row] + stamps.OffsetOf(text))],
                 times.All(static text => Array.Exists(s_utc, mark => IsMarked(text, mark))),
                 TimeTexts.WithDayFirst(first) is null ? null : stamps.Order
             )

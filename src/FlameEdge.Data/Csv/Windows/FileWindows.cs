@@ -9,7 +9,8 @@ namespace FlameEdge.Data.Csv.Windows;
 /// <remarks>Immutable. A place is an index into the rows that were given.</remarks>
 internal sealed class FileWindows
 {
-    private readonly int[] _rows;
+    private readonly int[]? _rows;
+    private readonly int _count;
     private readonly int _samples;
 
     // The places, with those of one series next to each other; null if there is one series.
@@ -19,20 +20,21 @@ internal sealed class FileWindows
     private readonly List<int> _starts = [];
 
     /// <summary>Cuts rows into windows.</summary>
-    /// <param name="rows">The file's rows to use, in ascending order.</param>
+    /// <param name="rows">The file's rows to use, in ascending order; null for all.</param>
     /// <param name="window">Length and step.</param>
     /// <param name="series">The column that distinguishes several signals, whose rows may be mixed; null for one signal.</param>
     /// <param name="follows">True if the row at the second place continues the one at the first.</param>
-    public FileWindows(CsvTable table, int[] rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
+    public FileWindows(CsvTable table, int[]? rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
     {
         Table = table;
         _rows = rows;
+        _count = rows?.Length ?? table.Count;
         _samples = window.Samples;
-        _order = series is null ? null : [.. ChosenRows.All(rows.Length).OrderBy(place => series.Code(rows[place]))];
+        _order = series is null ? null : [.. ChosenRows.All(_count).OrderBy(place => series.Code(rows?[place] ?? place))];
         var first = 0;
-        for (var next = 1; next <= rows.Length; next++)
+        for (var next = 1; next <= _count; next++)
         {
-            if (next == rows.Length || series?.Code(RowAt(next - 1)) != series?.Code(RowAt(next)) || !follows(Place(next - 1), Place(next)))
+            if (next == _count || series?.Code(RowAt(next - 1)) != series?.Code(RowAt(next)) || !follows(Place(next - 1), Place(next)))
             {
                 AddStretch(first, next, window.Step ?? _samples);
                 first = next;
@@ -49,15 +51,16 @@ internal sealed class FileWindows
     public int LongestStretch { get; private set; }
 
     /// <summary>The approximate memory in bytes, without the file's table.</summary>
-    public long Bytes => sizeof(int) * ((long)_rows.Length + (_order?.Length ?? 0) + _starts.Capacity);
+    public long Bytes => sizeof(int) * ((long)(_rows?.Length ?? 0) + (_order?.Length ?? 0) + _starts.Capacity);
 
     /// <summary>A line with the number of rows that are in no window; null if there are none.</summary>
-    public DataText? Warning =>
-        LeftRows == 0
-            ? null
-            : (DataText)$"{Table.Name:shown}: {LeftRows} of {_rows.Length} rows give no window; one needs {_samples} rows without a break.";
+    public DataText? Warning => WarningOf(Table.Name, LeftRows, _count, _samples);
 
     private int LeftRows { get; set; }
+
+    /// <inheritdoc cref="Warning"/>
+    public static DataText? WarningOf(string name, int left, int rows, int samples) =>
+        left == 0 ? null : (DataText)$"{name:shown}: {left} of {rows} rows give no window; one needs {samples} rows without a break.";
 
     /// <summary>The error of files without a single window.</summary>
     public static DatasetException None(string name, int samples, int longest, string remedy) =>
@@ -100,17 +103,19 @@ internal sealed class FileWindows
         }
         else
         {
-            var start = _starts[window];
-            var rows = _order is null
-                ? _rows.AsSpan(start, _samples)
-                : Array.ConvertAll(_order[start..(start + _samples)], at => _rows[at]);
+            var rows = new int[_samples];
+            for (var at = 0; at < rows.Length; at++)
+            {
+                rows[at] = RowAt(_starts[window] + at);
+            }
+
             column.Read(rows, samples, stride: 1);
         }
     }
 
     private int Place(int ordered) => _order?[ordered] ?? ordered;
 
-    private int RowAt(int ordered) => _rows[Place(ordered)];
+    private int RowAt(int ordered) => _rows?[Place(ordered)] ?? Place(ordered);
 
     private void AddStretch(int first, int end, int step)
     {

@@ -16,7 +16,7 @@ internal sealed record SignalCuts(string? Column, int Blocks = 1)
     {
         var table = rows.Tables[file];
         var first = rows.Selected.StartOf(file);
-        var own = rows.Selected.RowsOf(file);
+        var own = rows.Selected.SomeOf(file);
         var series = Column is null ? null : table.Texts(Column);
         var condition = source.Require.Count == 0 ? null : new RowCondition(source, table);
         HashSet<int> blocks =
@@ -26,7 +26,7 @@ internal sealed record SignalCuts(string? Column, int Blocks = 1)
         return new(table, own, window, series, (before, place) =>
             rows.Labels[first + before] == rows.Labels[first + place]
             && (Blocks == 1 || !blocks.Contains(first + place))
-            && (condition is null || !HasDropped(condition, series, own[before], own[place]))
+            && (condition is null || !HasDropped(condition, series, own?[before] ?? before, own?[place] ?? place))
         );
     }
 
