@@ -101,7 +101,7 @@ public static class FlameEdgeHost
                 ModelPredictVerb.Create(parts.Time),
                 ModelInspectVerb.Create(),
                 ModelCheckVerb.Create(),
-                ModelExportVerb.Create(jobs),
+                ModelExportVerb.Create(jobs, parts.Time),
             },
             WatchVerb.Create(parts),
             ServiceVerbs.Create(parts),

@@ -16,6 +16,9 @@ internal abstract class ConvertedText : ForwardStream
     /// <summary>The length of the text.</summary>
     public abstract long Bytes { get; }
 
+    /// <summary>Gets the number of bytes so far after each read; null for none.</summary>
+    public Action<long>? Report { get; set; }
+
     /// <summary>Names the parts of the file that are left out; null if there are none.</summary>
     public abstract DataText? Note { get; }
 

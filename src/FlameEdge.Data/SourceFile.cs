@@ -35,29 +35,22 @@ internal static class SourceFile
     public static T Read<T>(DataFolder folder, string path, Func<Stream, long, T> read) => Guarded(path, () =>
         {
             using var file = folder.Open(path);
+            if (!file.CanSeek)
+            {
+                throw Fault(path, "this is a pipe or a device, but the rows must be read twice; save them in a file, and name that file");
+            }
+
             using var converted = ConvertedText.Converter?.Invoke(file, path);
-            if (converted is not null)
+            var length = converted?.Bytes ?? file.Length;
+            var report = ReadingProgress.Of(path, length);
+            try
             {
-                return read(converted, converted.Bytes);
+                converted?.Report = report;
+                return converted is null ? ReadFile(file, path, report, read) : read(converted, length);
             }
-
-            if (!path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
+            finally
             {
-                return ReadUntilStopped(file, file.Length);
-            }
-
-            if (file.Length == 0)
-            {
-                throw Fault(path, "the file is empty");
-            }
-
-            using var unpacked = new CheckedGzipStream(file);
-            return ReadUntilStopped(unpacked, file.Length * MaxDeflateRatio);
-
-            T ReadUntilStopped(Stream source, long capacity)
-            {
-                using var stream = new StoppableStream(source, ReadingBudget.Current);
-                return read(stream, capacity);
+                report?.Invoke(length);
             }
         });
 
@@ -114,6 +107,19 @@ internal static class SourceFile
         {
             throw Fault(path, $"the file cannot be read ({error.Message.ReplaceLineEndings(" ")})", error);
         }
+    }
+
+    private static T ReadFile<T>(FileStream file, string path, Action<long>? report, Func<Stream, long, T> read)
+    {
+        var isPacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase);
+        if (isPacked && file.Length == 0)
+        {
+            throw Fault(path, "the file is empty");
+        }
+
+        using var unpacked = isPacked ? new CheckedGzipStream(file) : null;
+        using var stream = new StoppableStream(unpacked ?? (Stream)file, ReadingBudget.Current, _ => report?.Invoke(file.Position));
+        return read(stream, file.Length * (isPacked ? MaxDeflateRatio : 1));
     }
 
     // The path of a picture or a recording holds its class, and may tell who or what it shows.

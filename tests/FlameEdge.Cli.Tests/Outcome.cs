@@ -8,6 +8,9 @@ public sealed partial record Outcome(int Code, string Output, string Error)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(5);
 
+    /// <summary>Standard error without the lines of progress, which depend on how busy the machine is.</summary>
+    public string Error { get; init; } = ProgressLine().Replace(Error, "");
+
     /// <summary>The last line of standard error: what must be done next.</summary>
     public string LastLine => Error.TrimEnd().Split('\n')[^1];
 
@@ -78,6 +81,13 @@ public sealed partial record Outcome(int Code, string Output, string Error)
                         path.EndsWith(".tmp", StringComparison.Ordinal) || path.EndsWith(".unfinished", StringComparison.Ordinal)
                     )
         );
+
+    [GeneratedRegex(
+        @"^(working: \d+ s|(reading|checking|playing)( .+)?: \d+ %)\r?\n",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        60_000
+    )]
+    private static partial Regex ProgressLine();
 
     [GeneratedRegex(@"^   at ", RegexOptions.Multiline, 60_000)]
     private static partial Regex TraceLine();

@@ -115,7 +115,7 @@ internal static class RunVerb
     {
         var progressOutput = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
-        var show = parts.Tool?.Live(progressOutput, plan) ?? (work => work(new LineProgress(progressOutput, plan)));
+        var show = parts.Tool?.Live(progressOutput, streams.Error, request, plan) ?? (work => work(new LineProgress(progressOutput, plan)));
         var results = await new JobRun(request, plan, parts, loggers, progressOutput).RunAsync(SaveAndShow, cancellationToken);
         if (results.Results.Count > 0)
         {

@@ -36,7 +36,7 @@ internal sealed class DataCheck
     public IReadOnlyList<string>? Classes { get; private set; }
 
     /// <summary>Reads every training dataset and the evaluation data, from which the model's shape follows.</summary>
-    public static DataCheck Of(JobPlan plan, WorkProgress? progress, CancellationToken cancellationToken)
+    public static DataCheck Of(JobPlan plan, WorkProgress progress, CancellationToken cancellationToken)
     {
         var check = new DataCheck();
         var sample = ModelSamples.Of(plan.Job, [new OnnxEngine()]);
@@ -50,7 +50,6 @@ internal sealed class DataCheck
         var hasDeviceFiles = used.Any(dataset => dataset.Agent is not null && FilesOf(dataset).Any(Path.Exists));
         foreach (var (done, dataset) in used.Index())
         {
-            progress?.Report("checking", (double)done / used.Count);
             cancellationToken.ThrowIfCancellationRequested();
             if (IsElsewhere(dataset, hasDeviceFiles) is { } missing)
             {
@@ -60,9 +59,12 @@ internal sealed class DataCheck
             {
                 check.Read(dataset, cancellationToken);
             }
+
+            progress.Report("checking", (done + 1.0) / used.Count);
         }
 
         check.Merge(used, new(plan.Job, [new OnnxEngine()], start: null), cancellationToken);
+        check._loader.Release();
         return check;
     }
 

@@ -24,7 +24,6 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
     public int Run(JobPlan plan, WorkProgress progress, CancellationToken cancellationToken)
     {
         var data = DataCheck.Of(plan, progress, cancellationToken);
-        progress.Clear();
         var faults = data.Faults.Select(fault => (Place: _places.Of(fault.Dataset, fault.Message), fault.Message));
         foreach (var (place, message) in faults.OrderBy(fault => fault.Place.Line).ThenBy(fault => fault.Place.Column))
         {

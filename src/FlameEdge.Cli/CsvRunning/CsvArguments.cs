@@ -4,6 +4,7 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.CsvRunning.Sites;
+using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
@@ -154,7 +155,9 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
             throw new TopologyException("--mean and --deviation belong to --model; give both, with one value for each channel or column");
         }
 
-        return (WithFormerJobs(format, request, settings, folder, parsed.InvocationConfiguration.Error, cancellationToken), request.Loader);
+        using var progress = new WorkProgress(parsed.InvocationConfiguration.Error, time);
+        var error = progress.Beside(parsed.InvocationConfiguration.Error);
+        return (WithFormerJobs(format, request with { Progress = progress }, settings, folder, error, cancellationToken), request.Loader);
     }
 
     private MadeJob WithFormerJobs(
@@ -204,7 +207,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
             );
         }
 
-        var maker = new CsvJobMaker(request, settings, error, time);
+        var maker = new CsvJobMaker(request, settings, error);
         return string.IsNullOrWhiteSpace(request.Label)
             ? throw maker.ListColumns(cancellationToken)
             : maker.Make(kinds, folder, cancellationToken);

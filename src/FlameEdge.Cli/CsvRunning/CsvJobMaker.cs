@@ -5,7 +5,6 @@ using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Files;
 using FlameEdge.Models.Description;
 using FlameEdge.Running;
 using FlameEdge.Topology;
@@ -16,7 +15,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>Finds the files of a command line, examines their values, and makes the job that learns from them.</summary>
 /// <param name="settings">The values of <c>--set</c>.</param>
 /// <param name="error">Gets a line for each file that is left out.</param>
-internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, TextWriter error, TimeProvider time)
+internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, TextWriter error)
 {
     // Each trainer stores its update in each round. With hundreds of trainers on one machine, trees would take half an hour. Trees grow
     // from sums over all rows, so one dataset of all files gives an equally good model.
@@ -36,7 +35,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         predict ??= request.Predict ?? (forecast.Ahead is null ? null : "number");
         var files = new GivenFiles(request.Loader, csv, cancellationToken);
         var spare = new SpareTexts(label, HasTimes: forecast.Ahead is not null);
-        var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), spare, predict == "class", files, error, time);
+        var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), spare, predict == "class", files, error, request.Progress);
         var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
         if (request.Ahead is not null && !column.IsNumeric)
         {
@@ -72,7 +71,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         job = forecast.Fit(tables.WithCategories(job, cancellationToken), lines, cancellationToken);
         if (forecast.Ahead is not null)
         {
-            HeapRoom.GiveBack(); // The rows of the trials would stay beside those of the run.
+            request.Loader.Release(keepsFiles: true); // The rows of the trials would stay beside those of the run.
         }
 
         job = tables.WithTraining(PretrainedNetwork.Fit(job, request, settings, kinds, lines), cancellationToken);
@@ -100,7 +99,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
                 needsTexts: false,
                 files,
                 error,
-                time
+                request.Progress
             );
             return new(ColumnList.Write(error, survey));
         }
@@ -156,7 +155,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             Doubts = [.. held.Doubts, .. doubts],
             Marks = held.KeepsRange ? [holds] : [stops, holds],
             Undescribed = request.Undescribed is { } plain
-                ? () => new CsvJobMaker(plain, settings, TextWriter.Null, time).Make(kinds, folder, cancellationToken)
+                ? () => new CsvJobMaker(plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
                 : null,
             Former = held.KeepsRange
                 ? new(settings.TreeOf(stopping), kinds, folder, lines)

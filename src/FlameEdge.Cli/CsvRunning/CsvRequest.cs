@@ -14,6 +14,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>Reads the files for the surveys, the trials and the run.</summary>
     public DatasetLoader Loader { get; } = new(fetched: null);
 
+    /// <summary>Shows the share of the files that is read; null for none.</summary>
+    public Output.WorkProgress? Progress { get; init; }
+
     /// <summary>True for a Canoe job, false for a federated one.</summary>
     public bool IsCanoe { get; init; }
 

@@ -30,27 +30,24 @@ internal sealed class FileSurvey
         bool needsTexts,
         GivenFiles files,
         TextWriter notes,
-        TimeProvider time
+        WorkProgress? progress
     )
     {
-        using var progress = WorkProgress.OfFiles(paths, notes, time);
         var survey = new FileSurvey();
         var all = new CsvColumns([], [], [], FindNumbers: true) { Spare = spare };
         foreach (var (done, path) in files.ReadAhead(paths, all).Index())
         {
-            progress.Report("reading", (double)done / paths.Count);
+            progress?.Report("reading", (done + 1.0) / paths.Count);
             try
             {
                 if (!survey.Add(Read(path, all, files), spare.Label, needsTexts, files, notes))
                 {
-                    progress.Clear();
                     notes.WriteLine($"left out {path}: it has no rows");
                 }
             }
             catch (DatasetException error) when (spare.Label is null && (survey._paths.Count > 0 || path != paths[^1]))
             {
                 // The file may be a plain text document. A broken file that has the label is an error instead.
-                progress.Clear();
                 notes.WriteLine($"left out {error.Message}");
             }
         }

@@ -1,6 +1,7 @@
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Rounds;
+using FlameEdge.Running;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using Spectre.Console;
@@ -24,9 +25,19 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     // The sites of a Canoe job have no rounds.
     private bool HasSites => plan.Job.Graph.Roles.Any(static role => role.Program == Programs.Site);
 
-    /// <summary>Returns a function that shows a job's progress; null if <paramref name="output"/> is not a terminal.</summary>
-    public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter output, JobPlan plan) =>
-        Terminal.IsInteractive(output) ? new LiveProgress(plan).RunAsync : null;
+    /// <summary>Returns a function that shows a job's progress; null without a terminal if the run may wait for others.</summary>
+    public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter output, TextWriter error, RunRequest request, JobPlan plan)
+    {
+        return Terminal.IsInteractive(output) ? new LiveProgress(plan).RunAsync
+            : request is { HasBroker: false, Workers: [], Telemetry: null } ? InLinesAsync
+            : null;
+
+        async Task InLinesAsync(Func<IJobObserver, Task> work)
+        {
+            using var progress = new WorkProgress(error, request.Time);
+            await work(new LineProgress(progress.Beside(output), plan));
+        }
+    }
 
     private Task RunAsync(Func<IJobObserver, Task> work) =>
         AnsiConsole

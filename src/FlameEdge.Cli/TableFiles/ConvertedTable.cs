@@ -63,6 +63,7 @@ internal sealed class ConvertedTable(string path) : IDisposable
             budget.ThrowIfStopped();
             var read = RandomAccess.Read(table.Text.Handle, buffer, _at);
             _at += read;
+            Report?.Invoke(_at);
             return read;
         }
 

@@ -30,9 +30,9 @@ internal static class JobValidateVerb
                 }
 
                 var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines);
-                string[] files = [.. plan.Job.Datasets.Values.SelectMany(static dataset => dataset.Source?.Paths ?? [])];
-                using var progress = WorkProgress.OfFiles(files, parsed.InvocationConfiguration.Error, parts.Time);
+                using var progress = new WorkProgress(parsed.InvocationConfiguration.Error, parts.Time);
                 var code = check.Run(plan, progress, cancellationToken);
+                progress.Dispose();
                 Reports.Write(parsed.InvocationConfiguration.Error, check.Found);
                 if (code == ExitCode.Ok)
                 {

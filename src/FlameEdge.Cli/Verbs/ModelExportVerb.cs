@@ -4,6 +4,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
+using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
@@ -19,7 +20,7 @@ namespace FlameEdge.Cli.Verbs;
 /// </summary>
 internal static class ModelExportVerb
 {
-    public static Command Create(JobSource jobs)
+    public static Command Create(JobSource jobs, TimeProvider time)
     {
         var verb = new Command(
             "export",
@@ -64,7 +65,11 @@ internal static class ModelExportVerb
             }
             else if (arguments.Read(parsed, programs: null) is { } plan)
             {
-                Write(target, Exported(plan, parsed.GetValue(parameters)));
+                using (var progress = new WorkProgress(parsed.InvocationConfiguration.Error, time))
+                {
+                    Write(target, Exported(plan, parsed.GetValue(parameters), progress));
+                }
+
                 if (parsed.GetValue(parameters) is null)
                 {
                     parsed.InvocationConfiguration.Error.WriteLine(Untrained(plan.Job));
@@ -89,7 +94,7 @@ internal static class ModelExportVerb
             : "Add --parameters with the model.parameters of a run, or use the run's predictor.onnx."
         );
 
-    private static byte[] Exported(JobPlan plan, string? parameters)
+    private static byte[] Exported(JobPlan plan, string? parameters, WorkProgress progress)
     {
         var spec = plan.Job.Model ?? throw new TopologyException($"job '{plan.Job.Name}' names no model: add a section 'model'");
         if (spec.HasNoPredictor)
@@ -102,7 +107,7 @@ internal static class ModelExportVerb
             throw new TopologyException("the texture of pictures needs the scale that a run has found; use the model.onnx of that run");
         }
 
-        var data = spec is { Input: not null, Classes: not null } ? null : DataCheck.Of(plan, progress: null, CancellationToken.None);
+        var data = spec is { Input: not null, Classes: not null } ? null : DataCheck.Of(plan, progress, CancellationToken.None);
         if ((spec.Input ?? data?.SampleShape) is not { } shape || (spec.Classes ?? data?.ClassCount) is not { } classes)
         {
             throw data is { Faults: [var fault, ..] }

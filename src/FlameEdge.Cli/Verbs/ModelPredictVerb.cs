@@ -78,7 +78,7 @@ internal static class ModelPredictVerb
             var error = parsed.InvocationConfiguration.Error;
             var named = parsed.GetRequiredValue(rows);
             FilePrediction prediction;
-            using (new ReadingNotice(named, error, time))
+            using (new WorkProgress(error, time))
             {
                 prediction = new(predictor, MeasuredSamples.Read(TableOf(named), predictor.Description, given), limits);
                 prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, given);

@@ -61,8 +61,8 @@ internal sealed record ToolParts
     /// <summary>Reads YAML: text, file, problems.</summary>
     public required Func<string, string, SpecProblems, SpecNode?> ReadYaml { get; init; }
 
-    /// <summary>Creates a live progress display if the output is a terminal. Returns null if plain lines are used.</summary>
-    public required Func<TextWriter, JobPlan, Func<Func<IJobObserver, Task>, Task>?> Live { get; init; }
+    /// <summary>Takes the streams for progress and errors, and creates the display of a run; null for plain lines.</summary>
+    public required Func<TextWriter, TextWriter, RunRequest, JobPlan, Func<Func<IJobObserver, Task>, Task>?> Live { get; init; }
 
     /// <summary>Prints the rounds of a result.</summary>
     public required Action<TextWriter, JobResult> ShowRounds { get; init; }

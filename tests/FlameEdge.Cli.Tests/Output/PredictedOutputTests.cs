@@ -1,6 +1,4 @@
 using FlameEdge.Cli.Output;
-using FlameEdge.Cli.Predicting;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Cli.Tests.Output;
 
@@ -27,22 +25,5 @@ public sealed class PredictedOutputTests
         }
 
         Assert.InRange(copied, 2000, 18_000);
-    }
-
-    [Fact]
-    public void A_long_reading_is_reported_until_it_ends()
-    {
-        var time = new FakeTimeProvider();
-        using var error = new StringWriter { NewLine = "\n" };
-
-        using (new ReadingNotice("new.csv", error, time))
-        {
-            time.Advance(ReadingNotice.Pause);
-            time.Advance(ReadingNotice.Pause);
-        }
-
-        time.Advance(ReadingNotice.Pause);
-
-        Assert.Equal("new.csv: still reading, after 8 s\nnew.csv: still reading, after 16 s\n", error.ToString());
     }
 }

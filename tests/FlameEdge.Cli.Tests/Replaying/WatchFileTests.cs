@@ -3,13 +3,11 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Agent.Configuration;
-using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Replaying;
 using FlameEdge.LiteDb;
 using FlameEdge.Models;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Cli.Tests.Replaying;
 
@@ -248,22 +246,6 @@ public sealed class WatchFileTests : Tool
 
     [Fact]
     public async Task Without_a_file_the_error_names_the_option() => (await Outcome.OfAsync("watch")).IsRefusal(ExitCode.BadJob, "--file");
-
-    [Fact]
-    public void Only_long_work_shows_its_progress()
-    {
-        using var error = new StringWriter();
-        var time = new FakeTimeProvider();
-        using var progress = new WorkProgress(error, time);
-
-        foreach (var part in Enumerable.Range(1, 5))
-        {
-            time.Advance(TimeSpan.FromSeconds(5));
-            progress.Report("playing", part / 8.0);
-        }
-
-        Assert.Equal("playing: 25 %\nplaying: 50 %\n", error.ToString());
-    }
 
     private static string? Text(JsonElement item, string key) => item.GetProperty(key).GetString();
 
