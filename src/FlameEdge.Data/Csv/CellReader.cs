@@ -12,15 +12,16 @@ internal sealed class CellReader : IDisposable
     private readonly CsvRecords _records;
 
     /// <summary>Starts before the first row.</summary>
+    /// <param name="recordsOf">Makes the records of the file's bytes; null for a csv file.</param>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be opened.</exception>
-    public CellReader(DataFolder folder, string path, CsvForm form)
+    public CellReader(DataFolder folder, string path, CsvForm form, Func<Stream, CsvRecords>? recordsOf = null)
     {
         _path = path;
         _form = form;
         _file = SourceFile.Guarded(path, () => folder.Open(path));
         Stream? converted = SourceFile.Guarded(path, () => ConvertedText.Converter?.Invoke(_file, path));
         _unpacked = converted ?? (path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file);
-        _records = new CsvRecords(CsvText.Open(_unpacked, path, form.Encoding), form.Separator, path);
+        _records = recordsOf?.Invoke(_unpacked) ?? new CsvRecords(CsvText.Open(_unpacked, path, form.Encoding), form.Separator, path);
     }
 
     /// <summary>Starts before the first of these records, and disposes them at the end.</summary>
@@ -62,6 +63,16 @@ internal sealed class CellReader : IDisposable
         }
     }
 
+    /// <summary>The cells of the next rows, or of fewer if the file ends.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<IReadOnlyList<string>> Take(int rows)
+    {
+        for (var row = 0; row < rows && Read() is { } cells; row++)
+        {
+            yield return cells;
+        }
+    }
+
     /// <summary>The cells of the next row; null at the end.</summary>
     /// <param name="skipped">Rows to pass over first.</param>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
@@ -69,7 +80,9 @@ internal sealed class CellReader : IDisposable
         {
             while (_records.Read())
             {
-                if (_form.IsFilled(_records) && !_form.IsHead(_records) && !_form.IsSummary(_records) && skipped-- == 0)
+                var isRow =
+                    _form.IsPlainRow(_records) || (_form.IsFilled(_records) && !_form.IsHead(_records) && !_form.IsSummary(_records));
+                if (isRow && skipped-- == 0)
                 {
                     return (IReadOnlyList<string>?)CellsOf(_records, _form);
                 }

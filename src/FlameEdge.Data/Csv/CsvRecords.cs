@@ -28,8 +28,8 @@ internal sealed class CsvRecords : IDisposable
             .From(new FilledText(separator == Blanks ? new AlignedText(text) : text));
     }
 
-    /// <summary>The source line of each record if this text was generated from another file; otherwise null.</summary>
-    public IReadOnlyList<int>? Lines { private get; init; }
+    /// <summary>The source lines of the next records if this text is generated from another file; otherwise null.</summary>
+    public Queue<int>? Lines { private get; init; }
 
     /// <summary>True if <see cref="Line"/> is the number of the record, also after cells with line ends.</summary>
     public bool CountsRecords { private get; init; }
@@ -85,10 +85,7 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>Moves to the next record without checking quotes, for a text that may end in the middle of a record.</summary>
     public bool ReadUnchecked()
     {
-        Line =
-            CountsRecords ? ++_record
-            : Lines is null ? _nextLine
-            : Lines.ElementAtOrDefault(_record++);
+        Line = CountsRecords ? ++_record : _nextLine;
         Count = 0;
         if (!MoveNext())
         {
@@ -96,6 +93,7 @@ internal sealed class CsvRecords : IDisposable
         }
 
         var row = _reader.Current;
+        Line = Lines?.Dequeue() ?? Line;
         Count = row.ColCount;
         _nextLine = row.LineNumberToExcl;
         Chars += row.Span.Length + 1;

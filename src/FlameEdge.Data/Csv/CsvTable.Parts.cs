@@ -1,6 +1,3 @@
-using FlameEdge.Files;
-using FlameEdge.Topology;
-
 namespace FlameEdge.Data.Csv;
 
 // How a long file is read in memory that does not grow with it: first for its outline, and then in parts.
@@ -11,6 +8,7 @@ internal sealed partial class CsvTable
     private const int MostHeldRows = 1 << 13;
 
     private int _droppedRows;
+    private Func<CellReader>? _open;
     private List<IReadOnlyList<string>>? _rowCells;
 
     /// <summary>
@@ -29,11 +27,12 @@ internal sealed partial class CsvTable
 
     private int RowsToHold => _columns.MayDropRows ? Math.Clamp(HeldCells / Columns.Count, 1, MostHeldRows) : int.MaxValue;
 
-    /// <summary>Like <see cref="Read(DataFolder, string, CsvColumns, CsvSpec)"/>, but a long file gives only an outline.</summary>
+    /// <summary>Reads a file, of which a long one gives only an outline.</summary>
+    /// <param name="read">Reads the file with the given columns.</param>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
-    public static CsvTable ReadOutline(string path, CsvColumns columns, CsvSpec spec)
+    public static CsvTable ReadOutline(CsvColumns columns, Func<CsvColumns, CsvTable> read)
     {
-        var table = Read(DataFolder.Everywhere, path, columns with { MayDropRows = true }, spec);
+        var table = read(columns with { MayDropRows = true });
         if (!table.IsOutline)
         {
             return table;
@@ -42,17 +41,21 @@ internal sealed partial class CsvTable
         // Only all rows can show whether a line sums up others.
         if (table._worded.Count is > 0 and <= WordedSums.MostRows || table.NumericColumns.Any(static one => one.Dropped.MayEndWithSum))
         {
-            return Read(DataFolder.Everywhere, path, columns, spec);
+            return read(columns);
         }
 
         table._sumRows = [];
         return table;
     }
 
-    /// <summary>The rows of an outline in tables of this length, each valid until the next. Another table is its own only part.</summary>
-    /// <param name="column">The only column of numbers that is needed; null for all columns and <see cref="RowCells"/>.</param>
+    /// <summary>Starts to read the cells of the file's rows again.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
-    public IEnumerable<CsvTable> Parts(int rows, string? column = null)
+    public CellReader OpenCells() => _open?.Invoke() ?? throw new InvalidOperationException("The rows are not those of a file.");
+
+    /// <summary>The rows of an outline in tables of this length, each valid until the next. Another table is its own only part.</summary>
+    /// <param name="some">Takes the outline's columns, and returns those that are needed; null for all and <see cref="RowCells"/>.</param>
+    /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<CsvTable> Parts(int rows, Func<CsvColumns, CsvColumns>? some = null)
     {
         if (!IsOutline)
         {
@@ -60,14 +63,9 @@ internal sealed partial class CsvTable
             yield break;
         }
 
-        var columns = column is null ? _columns : _columns with { Numbers = [column], Texts = [] };
-        var part = new CsvTable(Path, columns with { MayDropRows = false }, _form, _spec) { _rowCells = column is null ? [] : null };
-        foreach (var numbers in part._numbers.Values)
-        {
-            numbers.Whole = _numbers[numbers.Name];
-        }
-
-        using var reader = new CellReader(DataFolder.Everywhere, Path, _form);
+        var part = NewPart(some?.Invoke(_columns) ?? _columns);
+        part._rowCells = some is null ? [] : null;
+        using var reader = OpenCells();
 
         // Rows that were appended since the outline are left out, because nothing has checked them.
         for (var rest = Count; rest > 0; rest -= rows)
@@ -75,9 +73,7 @@ internal sealed partial class CsvTable
             part.ClearRows();
             part._notes.Clear();
             part._worded.Clear();
-            part._sumRows = [];
-            var most = Math.Min(rows, rest);
-            if (SourceFile.Guarded(Path, () => part.ReadPart(reader.Records, most)) == 0)
+            if (part.ReadPart(reader, Math.Min(rows, rest)) == 0)
             {
                 yield break;
             }
@@ -86,11 +82,56 @@ internal sealed partial class CsvTable
         }
     }
 
-    private int ReadPart(CsvRecords records, int rows)
+    /// <summary>The rows of an outline in parts with the rows around their own. Only the first has <see cref="CellsOf"/>.</summary>
+    /// <param name="rows">The number of a part's own rows; at least twice the margin.</param>
+    /// <param name="margin">The number of rows before and after them, if the file has so many.</param>
+    /// <param name="columns">Its columns of numbers are among those of the outline.</param>
+    /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<(CsvTable Table, int First, int Count)> Overlapping(int rows, int margin, CsvColumns columns)
     {
-        ReadRows(records, _form, most: rows);
-        return Count;
+        // Every second part starts after the end of the one before, so two readers take turns.
+        using var even = OpenCells();
+        using var odd = OpenCells();
+        int[] ends = [0, 0];
+        for (var own = 0; own < Count; own += rows)
+        {
+            var turn = own / rows % 2;
+            var reader = turn == 0 ? even : odd;
+            var start = Math.Max(0, own - margin);
+            if (start > ends[turn])
+            {
+                reader.Read(skipped: start - ends[turn] - 1);
+            }
+
+            ends[turn] = (int)Math.Min(Count, (long)own + rows + margin);
+            var part = NewPart(columns);
+            part._cells = own == 0 ? _cells : static _ => [];
+            var count = Math.Min(rows, part.ReadPart(reader, ends[turn] - start) - (own - start));
+            if (count <= 0)
+            {
+                yield break;
+            }
+
+            yield return (part, own - start, count);
+        }
     }
+
+    private CsvTable NewPart(CsvColumns columns)
+    {
+        var part = new CsvTable(Path, columns with { MayDropRows = false }, _form, _spec) { _sumRows = [] };
+        foreach (var numbers in part._numbers.Values)
+        {
+            numbers.Whole = _numbers[numbers.Name];
+        }
+
+        return part;
+    }
+
+    private int ReadPart(CellReader reader, int rows) => SourceFile.Guarded(Path, () =>
+        {
+            ReadRows(reader.Records, _form, most: rows);
+            return Count;
+        });
 
     private void DropRows()
     {
@@ -110,6 +151,7 @@ internal sealed partial class CsvTable
     {
         _lines = new();
         _rowCells?.Clear();
+        Stamps.Clear();
         foreach (var column in _numbers.Values)
         {
             column.ClearRows();

@@ -156,7 +156,8 @@ internal sealed partial class CsvTable
             if (reading == MaxReadings || table.HasMarks(marks))
             {
                 table._hasFirstMarks = reading == 1;
-                table._cells = rows => CellReader.Of(() => new(folder, path, form), Array.ConvertAll(rows, row => row * step));
+                table._open = () => new(folder, path, form);
+                table._cells = rows => CellReader.Of(table._open, Array.ConvertAll(rows, row => row * step));
                 return (table, form);
             }
 
@@ -189,10 +190,9 @@ internal sealed partial class CsvTable
     /// <summary>Creates a table from the rows of a JSON file.</summary>
     public static CsvTable Of(string path, JsonRows rows, CsvColumns columns, CsvSpec spec)
     {
-        using var records = SourceFile.Guarded(path, rows.Open);
-        var table = new CsvTable(path, columns, rows.Form, spec);
-        table.ReadRows(records, rows.Form);
-        table._cells = wanted => rows.Cells.Where((_, row) => Array.BinarySearch(wanted, row) >= 0);
+        using var reader = rows.Open();
+        var table = new CsvTable(path, columns, rows.Form, spec) { _open = rows.Open, _cells = wanted => CellReader.Of(rows.Open, wanted) };
+        table.ReadPart(reader, int.MaxValue);
         return table;
     }
 
@@ -229,7 +229,7 @@ internal sealed partial class CsvTable
         var text = string.Concat(cells.Select(static row => $"{string.Join(',', row.Select(CsvRecords.Quoted))}\n"));
         var marks = FormFinder.Marks(cells, names.Count).Select(mark => spec.DecimalMark ?? mark);
         var form = new CsvForm(',', [.. names], 0, [.. marks], [.. names.Select(static _ => string.Empty)], [], []);
-        using var records = new CsvRecords(new StringReader(text), ',', path) { Lines = [.. rows.Select(static row => row.Line)] };
+        using var records = new CsvRecords(new StringReader(text), ',', path) { Lines = new(rows.Select(static row => row.Line)) };
         var table = new CsvTable(path, columns, form, spec);
         table.ReadRows(records, form);
         table._cells = wanted => wanted.Select(row => cells[row]);

@@ -42,7 +42,7 @@ internal sealed class FailedLabels
 
     private IEnumerable<(CsvTable Part, int Row, double Value)> CellsOf(string column)
     {
-        foreach (var part in _table.Parts(PartRows, column))
+        foreach (var part in _table.Parts(PartRows, all => all with { Numbers = [column], Texts = [] }))
         {
             var values = part.Numbers(column)!.Values; // Each part has the column that was asked for.
             for (var row = 0; row < part.Count; row++)

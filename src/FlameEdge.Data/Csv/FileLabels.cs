@@ -11,9 +11,14 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 {
     private const int NamesShown = 12;
 
-    /// <summary>The classes; null if the file lacks the column.</summary>
-    public static FileLabels? Of(CsvTable table, string label, DataDescription description)
+    /// <summary>The classes; null if the model has no label, or the file lacks the column.</summary>
+    public static FileLabels? Of(CsvTable table, DataDescription description)
     {
+        if (description.Label is not { } label)
+        {
+            return null;
+        }
+
         if (description.Bands is { } bands)
         {
             double[] limits = [.. bands];

@@ -1,8 +1,6 @@
 using System.Text;
-using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
@@ -11,27 +9,23 @@ namespace FlameEdge.Data.Csv;
 /// </summary>
 internal sealed class JsonRows
 {
-    // Rows are held as texts, which take several times the file's size.
-    private const int MaxBytes = 1 << 28;
+    // Each row gets a cell for each key of the file. If most rows have keys of their own, the work would grow with the square of the file.
+    private const long FewCells = 1L << 28;
+    private const int MostCellsOfValue = 100;
 
-    // A cell takes at least one reference, plus two copies of three characters in the text that Open builds.
-    private const int CellBytes = 20;
-    private const int CheckedCells = 1 << 12;
-
-    private readonly List<string> _names = [];
-    private readonly Dictionary<string, int> _places = new(StringComparer.Ordinal);
-    private readonly List<string[]> _rows = [];
-    private readonly List<int> _lines = [];
     private readonly string _path;
+    private readonly Encoding? _encoding;
+    private readonly OrderedDictionary<string, int> _places = new(StringComparer.Ordinal);
 
-    private JsonRows(string path) => _path = path;
+    private JsonRows(string path, Encoding? encoding)
+    {
+        _path = path;
+        _encoding = encoding;
+    }
 
     /// <summary>The keys of all rows in the order of their first use, and how <see cref="Open"/> writes numbers.</summary>
-    public CsvForm Form => new(',', _names, 0, [.. _names.Select(_ => (char?)'.')], [.. _names.Select(_ => string.Empty)], [], []);
-
-    /// <summary>The cells of each row, one for each name; empty if a row lacks the key.</summary>
-    public IEnumerable<IReadOnlyList<string>> Cells =>
-        _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
+    public CsvForm Form =>
+        field ??= new(',', [.. _places.Keys], 0, [.. _places.Select(_ => (char?)'.')], [.. _places.Select(_ => string.Empty)], [], []);
 
     /// <summary>True if the file has a JSON extension.</summary>
     public static bool IsOne(string path)
@@ -40,132 +34,99 @@ internal sealed class JsonRows
         return Path.GetExtension(name).ToUpperInvariant() is ".JSON" or ".JSONL" or ".NDJSON";
     }
 
-    /// <summary>Reads a file.</summary>
-    /// <exception cref="DatasetException">
-    /// The file is missing, too large or malformed, or holds something other than rows of numbers and texts.
-    /// </exception>
+    /// <summary>Checks a file, and finds its keys.</summary>
+    /// <exception cref="DatasetException">The file is missing or malformed, or holds no rows of numbers and texts.</exception>
     public static JsonRows Read(string path, string? encoding = null)
     {
-        var named = CsvText.EncodingOf(encoding, path);
-        var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(TextFile.Decode(BytesOf(stream, path), named), path));
-        return rows._rows.Count > 0
+        var rows = new JsonRows(path, CsvText.EncodingOf(encoding, path));
+        return SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => rows.FindKeys(stream)) > 0
             ? rows
             : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
     }
 
-    /// <summary>The rows as records of a csv file without a header.</summary>
-    public CsvRecords Open()
-    {
-        var text = new StringBuilder();
-        foreach (var row in Cells)
+    /// <summary>Reads the rows again, as those of a csv file without a header. A cell is empty if its row lacks the key.</summary>
+    public CellReader Open() => new(DataFolder.Everywhere, _path, Form, stream =>
         {
-            text.AppendJoin(',', row.Select(CsvRecords.Quoted)).Append('\n');
-        }
+            var text = new RecordText(new(stream, _path, _encoding), _places);
+            return new(text, ',', _path) { Lines = text.Lines };
+        });
 
-        return new CsvRecords(new StringReader(text.ToString()), ',', _path) { Lines = _lines };
-    }
-
-    private static JsonRows Parsed(string text, string path)
+    // Returns the number of rows.
+    private long FindKeys(Stream stream)
     {
-        var rows = new JsonRows(path);
-        rows.Parse(Encoding.UTF8.GetBytes(text));
-        return rows;
-    }
-
-    private static byte[] BytesOf(Stream stream, string path)
-    {
-        using var content = new MemoryStream();
-        var piece = new byte[1 << 16];
-        while (stream.Read(piece) is > 0 and var read)
+        using var objects = new JsonObjects(stream, _path, _encoding);
+        var rows = 0L;
+        var values = 0L;
+        var keyBytes = 0L;
+        while (objects.Read() is { } row)
         {
-            content.Write(piece, 0, read);
-            if (content.Length > MaxBytes)
+            foreach (var (key, _) in row.Where(one => _places.TryAdd(one.Key, _places.Count)))
+            {
+                keyBytes += 64 + (2L * key.Length);
+                ReadingBudget.Current.Hold(_path, "keys", keyBytes);
+            }
+
+            rows += row.Exists(static one => one.Cell.Length > 0) ? 1 : 0;
+            values += row.Count;
+            if (rows * _places.Count > Math.Max(FewCells, MostCellsOfValue * values))
             {
                 throw SourceFile.Fault(
-                    path,
-                    $"the file is larger than {MaxBytes >> 20} MiB; split it, or write it as csv, which has no such limit"
+                    $"{_path}:{objects.Line}",
+                    $"the first {rows} rows have {_places.Count} different keys; write the same keys in each row"
                 );
             }
         }
 
-        return content.ToArray();
+        return rows;
     }
 
-    private void Parse(byte[] utf8)
+    private sealed class RecordText(JsonObjects objects, OrderedDictionary<string, int> places) : TextReader
     {
-        var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
-        var budget = ReadingBudget.Current;
-        var checkedCells = 0L;
-        try
+        private readonly string[] _cells = new string[places.Count];
+        private ReadOnlyMemory<char> _rest;
+
+        public Queue<int> Lines { get; } = [];
+
+        public override int Read(char[] buffer, int index, int count) => Read(buffer.AsSpan(index, count));
+
+        public override int Read(Span<char> buffer)
         {
-            while (cursor.MoveNext())
+            while (_rest.IsEmpty && objects.Read() is { } row)
             {
-                if (cursor.TokenType == JsonTokenType.StartObject)
+                _rest = RecordOf(row).AsMemory();
+            }
+
+            var length = Math.Min(buffer.Length, _rest.Length);
+            _rest.Span[..length].CopyTo(buffer);
+            _rest = _rest[length..];
+            return length;
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            objects.Dispose();
+            base.Dispose(disposing);
+        }
+
+        // Empty for a row without a value.
+        private string RecordOf(List<(string Key, string Cell)> row)
+        {
+            Array.Fill(_cells, string.Empty);
+            foreach (var (key, cell) in row)
+            {
+                if (places.TryGetValue(key, out var place))
                 {
-                    ReadRow(ref cursor);
-
-                    // Every row is counted with one cell for each key in the file.
-                    if ((long)_rows.Count * _names.Count is var cells && cells >= checkedCells + CheckedCells)
-                    {
-                        checkedCells = cells;
-                        budget.Hold(_path, "rows", utf8.Length + (cells * CellBytes));
-                    }
-                }
-                else if (cursor.TokenType is not (JsonTokenType.StartArray or JsonTokenType.EndArray))
-                {
-                    throw SourceFile.Fault($"{cursor.Position}", "a row is expected here, such as {\"temperature\": 61.5}");
+                    _cells[place] = cell.Length == 0 ? cell : CsvRecords.Quoted(cell);
                 }
             }
-        }
-        catch (JsonException error)
-        {
-            var (position, message) = JsonSpecReader.FaultOf(error, _path);
-            throw SourceFile.Fault($"{position}", $"{message}", error);
-        }
-    }
 
-    private void ReadRow(ref JsonCursor cursor)
-    {
-        var line = cursor.Position.Line;
-        var cells = new List<string>(_names.Count);
-        while (cursor.MoveNext() && cursor.TokenType != JsonTokenType.EndObject)
-        {
-            var name = TextOf(ref cursor).Trim();
-            if (!_places.TryGetValue(name, out var place))
+            if (Array.TrueForAll(_cells, static cell => cell.Length == 0))
             {
-                _places[name] = place = _names.Count;
-                _names.Add(name);
+                return string.Empty;
             }
 
-            cursor.MoveNext();
-            while (cells.Count <= place)
-            {
-                cells.Add(string.Empty);
-            }
-
-            cells[place] = cursor.TokenType switch
-            {
-                JsonTokenType.Null => string.Empty,
-                JsonTokenType.String => TextOf(ref cursor).Trim(),
-                JsonTokenType.StartObject or JsonTokenType.StartArray => throw SourceFile.Fault(
-                    $"{cursor.Position}",
-                    $"'{PlainText.Short(name)}' holds further values inside; a row has numbers and texts only"
-                ),
-                _ => cursor.Raw(),
-            };
+            Lines.Enqueue(objects.Line);
+            return $"{string.Join(',', _cells)}\n";
         }
-
-        if (cells.Exists(cell => cell.Length > 0))
-        {
-            _rows.Add([.. cells]);
-            _lines.Add(line);
-        }
-    }
-
-    private static string TextOf(ref JsonCursor cursor)
-    {
-        var problems = new SpecProblems();
-        var text = cursor.Text(problems);
-        return problems.IsEmpty ? text : throw new DatasetException($"{problems.All[0]}");
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
@@ -20,22 +21,25 @@ namespace FlameEdge.Models.Loading.Csv;
 internal sealed class MeasuredFile : IMeasuredRows
 {
     private readonly CsvForm _form;
-    private readonly JsonRows? _json;
     private readonly DataDescription _description;
     private readonly MeasuredColumns _columns;
     private readonly ILookup<string, DescribedFeature> _features;
     private readonly OtherSeries _others;
     private readonly FailedLabels _failed;
-    private readonly Dictionary<string, (string Column, int[] Places)> _older;
-    private readonly Dictionary<string, WrittenClock> _calendar;
     private readonly List<string> _timeNotes = [];
     private readonly MeasuredWindows? _windows;
+    private readonly TimedParts? _timed;
+
+    // A part has its own values of these.
     private CsvTable _table;
     private FileLabels? _labels;
+    private Dictionary<string, (string Column, int[] Places)> _older;
+    private Dictionary<string, WrittenClock> _calendar;
+    private (int First, int Count, CellReader Cells)? _own;
 
-    private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description, ModelWindow? window)
+    private MeasuredFile(CsvTable table, CsvForm form, DataDescription description, ModelWindow? window, TimedParts? timed)
     {
-        (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
+        (_table, _form, _description, _columns, _timed) = (table, form, description, MeasuredColumns.Of(description), timed);
         _features = description.Features.ToLookup(static feature => feature.Column, StringComparer.Ordinal);
         foreach (var feature in description.Features.Where(static feature => !feature.IsCalendar && !MeasuredColumns.IsText(feature)))
         {
@@ -44,20 +48,9 @@ internal sealed class MeasuredFile : IMeasuredRows
 
         _others = new(description, table);
         _failed = new(table, description);
-        var times = TimesOf(table, description, _others, _timeNotes);
-        _older = description
-            .Features.Where(feature => feature.IsOlder && !table.Has(feature.Input))
-            .ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
-        _calendar = description
-            .Features.Where(feature => feature.IsCalendar && (times is not null || !table.Has(feature.Input)))
-            .DistinctBy(static feature => feature.Input, StringComparer.Ordinal)
-            .ToDictionary(static feature => feature.Input, feature => times?.Clock ?? throw Lack(feature), StringComparer.Ordinal);
-        _labels = LabelsOf(table);
-        _windows = window is null ? null : new(table, window, description, _labels);
-        Measured =
-            description.Measured is not { } measured ? null
-            : _windows is null ? FileNumbers.Of(table, description, times, _others, _failed)
-            : _windows.MeansOf(measured);
+        Take(table, TimesOf(table));
+        _windows = window is null ? null : new(table, window, description);
+        Measured = _windows is null ? Measured : _windows.Measured;
         DecimalMark = _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
         {
@@ -73,7 +66,7 @@ internal sealed class MeasuredFile : IMeasuredRows
     public string Name => _table.Name;
 
     /// <summary>Number of rows.</summary>
-    public int Count => _windows?.Count ?? _table.Count;
+    public int Count => _windows?.Count ?? _own?.Count ?? _table.Count;
 
     /// <summary>
     /// The file's own measured label values for each row, NaN if missing. Null if the file has none, or the model predicts classes.
@@ -138,7 +131,10 @@ internal sealed class MeasuredFile : IMeasuredRows
         };
         var json = JsonRows.IsOne(path) ? JsonRows.Read(path, plain.Encoding) : null;
         var (spec, form) = json is null ? LearnedForm.Of(path, description, plain) : (plain, json.Form);
-        description = description with { Time = TimeColumns.For(description, path, form, json?.Cells ?? ReadCells(path, form)) };
+        description = description with
+        {
+            Time = TimeColumns.For(description, path, form, ReadCells(() => json?.Open() ?? new(DataFolder.Everywhere, path, form))),
+        };
         var present = new ColumnNames(form.Names);
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
@@ -152,25 +148,18 @@ internal sealed class MeasuredFile : IMeasuredRows
             .. (description.Measured ?? []).Select(static label => label.Column),
             .. description.Time ?? [],
         ];
-        List<string> texts = [.. columns.Texts, .. description.Time ?? [], .. description.Series ?? []];
+        List<string> texts = [.. columns.Texts, .. description.Series ?? []];
         if (description.Label is { } label)
         {
             (description.Bands is null ? texts : numbers).Add(label);
         }
 
-        var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
-
-        // Windows and times join rows from any place of the file.
-        var needsAllRows =
-            window is not null
-            || description.Time is not null
-            || description.Chosen is not null
-            || description.Features.Any(static one => one.IsHistory);
-        var table = json is null ? ReadTable(spec) : CsvTable.Of(path, json, kept, spec);
+        var plainColumns = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
+        var (table, timed) = ReadTable(description, plainColumns, by => ReadBy(by, spec));
         if (json is null && description.Csv?.DecimalMark is { } mark && table.NumericColumns.Any(static column => !column.IsSettled))
         {
-            table = ReadTable(spec with { DecimalMark = mark });
-            return new MeasuredFile(table, form, json, description, window)
+            (table, timed) = ReadTable(description, plainColumns, by => ReadBy(by, spec with { DecimalMark = mark }));
+            return new MeasuredFile(table, form, description, window, timed)
             {
                 MarkNotes =
                 [
@@ -179,27 +168,27 @@ internal sealed class MeasuredFile : IMeasuredRows
             };
         }
 
-        return new MeasuredFile(table, form, json, description, window);
+        return new MeasuredFile(table, form, description, window, timed);
 
         string[] Own(List<string> names) => [.. names.Select(present.Like)];
 
-        CsvTable ReadTable(CsvSpec by) =>
-            needsAllRows ? CsvTable.Read(DataFolder.Everywhere, path, kept, by) : CsvTable.ReadOutline(path, kept, by);
+        CsvTable ReadBy(CsvColumns kept, CsvSpec by) =>
+            json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, by) : CsvTable.Of(path, json, kept, by);
     }
 
     /// <inheritdoc/>
-    public IEnumerable<IMeasuredRows> Parts(int rows) => _table.IsOutline ? _table.Parts(rows).Select(WithRowsOf) : [this];
+    public IEnumerable<IMeasuredRows> Parts(int rows) =>
+        _windows is not null ? _windows.Parts(this, rows)
+        : _timed is not null ? PartsOf(_timed, rows)
+        : _table.IsOutline ? _table.Parts(rows).Select(part => WithRowsOf(part, times: null))
+        : [this];
 
     /// <summary>Reads a range of rows. All values are missing in rows of a series that the model was not trained for.</summary>
     public MeasuredRows Rows(int first, int count)
     {
-        if (_windows is not null)
-        {
-            return _windows.Rows(first, count);
-        }
-
+        first = RowOf(first);
         var width = _columns.Numbers.Count;
-        int[] rows = [.. Enumerable.Range(RowOf(first), count)];
+        int[] rows = [.. Enumerable.Range(first, count)];
         var plain = new double[count];
         var numbers = new float[checked(count * width)];
         foreach (var (at, name) in _columns.Numbers.Index())
@@ -248,24 +237,60 @@ internal sealed class MeasuredFile : IMeasuredRows
 
     /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
-    public IEnumerable<IReadOnlyList<string>> Cells() =>
-        _windows?.LastCells() ?? _json?.Cells ?? _table.RowCells ?? ReadCells(_table.Path, _form);
+    public IEnumerable<IReadOnlyList<string>> Cells() => _own?.Cells.Take(Count) ?? _table.RowCells ?? ReadCells(_table.OpenCells);
 
     bool IMeasuredRows.IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
 
     private int RowOf(int row) =>
-        _table.IsOutline ? throw new InvalidOperationException("Only the parts of a long file have rows.") : _windows?.RowOf(row) ?? row;
+        _table.IsOutline || _windows is not null
+            ? throw new InvalidOperationException("Only the parts of a long file or of windows have rows.")
+            : row + (_own?.First ?? 0);
 
-    private FileLabels? LabelsOf(CsvTable table) =>
-        _description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), _description) : null;
+    [MemberNotNull(nameof(_older), nameof(_calendar))]
+    private void Take(CsvTable table, TimeLine? times)
+    {
+        _table = table;
+        _older = _description
+            .Features.Where(feature => feature.IsOlder && !table.Has(feature.Input))
+            .ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
+        _calendar = _description
+            .Features.Where(feature => feature.IsCalendar && (times is not null || !table.Has(feature.Input)))
+            .DistinctBy(static feature => feature.Input, StringComparer.Ordinal)
+            .ToDictionary(static feature => feature.Input, feature => times?.Clock ?? throw Lack(feature), StringComparer.Ordinal);
+        _labels = FileLabels.Of(table, _description);
+        Measured = _description.Measured is null ? null : FileNumbers.Of(table, _description, times, _others, _failed);
+    }
 
-    private IMeasuredRows WithRowsOf(CsvTable table)
+    private MeasuredFile WithRowsOf(CsvTable table, TimeLine? times)
     {
         var part = (MeasuredFile)MemberwiseClone();
-        part._table = table;
-        part._labels = LabelsOf(table);
-        part.Measured = Measured is null ? null : FileNumbers.Of(table, _description, times: null, _others, _failed);
+        part.Take(table, times);
         return part;
+    }
+
+    private IEnumerable<IMeasuredRows> PartsOf(TimedParts timed, int rows)
+    {
+        using var cells = _table.OpenCells();
+        foreach (var (table, first, count, times) in timed.Read(rows, _others))
+        {
+            var part = WithRowsOf(table, times);
+            part._own = (first, count, cells);
+            part.Measured = part.Measured?.Of([.. Enumerable.Range(first, count)]);
+            yield return part;
+        }
+    }
+
+    // The texts of the time are left out of an outline, which keeps each distinct text.
+    private static (CsvTable Table, TimedParts? Timed) ReadTable(DataDescription model, CsvColumns columns, Func<CsvColumns, CsvTable> read)
+    {
+        var all = columns with { Texts = [.. columns.Texts, .. model.Time ?? []] };
+        var outline = model.Chosen is null ? CsvTable.ReadOutline(columns, read) : null;
+        if (outline is not null && model.Time?.All(outline.Has) != true)
+        {
+            return (outline, null);
+        }
+
+        return outline is { IsOutline: true } && TimedParts.Of(outline, all, model) is { } timed ? (outline, timed) : (read(all), null);
     }
 
     // A file may also hold finished windows, with a column for each feature.
@@ -282,33 +307,34 @@ internal sealed class MeasuredFile : IMeasuredRows
         return description.Window is { IsOfFiles: true } or { IsRaw: true } || window?.Columns.Any(present.Has) == true ? window : null;
     }
 
-    private static IEnumerable<IReadOnlyList<string>> ReadCells(string path, CsvForm form)
+    private static IEnumerable<IReadOnlyList<string>> ReadCells(Func<CellReader> open)
     {
-        using var reader = new CellReader(DataFolder.Everywhere, path, form);
+        using var reader = open();
         while (reader.Read() is { } cells)
         {
             yield return cells;
         }
     }
 
-    private static TimeLine? TimesOf(CsvTable table, DataDescription description, OtherSeries others, List<string> notes)
+    // The line of an outline is that of its first part.
+    private TimeLine? TimesOf(CsvTable table)
     {
-        if (description.Time is not { } columns || !columns.All(table.Has))
+        if (_description.Time is not { } columns || !columns.All(table.Has))
         {
             return null;
         }
 
         try
         {
-            var times = TimedFile.Of(description, columns, table, others);
-            notes.AddRange(times.Notes.Select(static note => note.Whole));
+            var times = _timed?.Read(batch: 1, _others).First().Times ?? TimedFile.Of(_description, columns, table, _others);
+            _timeNotes.AddRange(times.Notes.Select(static note => note.Whole));
             return times;
         }
         catch (DatasetException error)
-            when (description.Features.All(feature => !feature.NeedsTime || feature.IsHistory || table.Has(feature.Input)))
+            when (_description.Features.All(feature => !feature.NeedsTime || feature.IsHistory || table.Has(feature.Input)))
         {
             // The model needs no other rows. Only the score does.
-            notes.AddRange(description.Ahead is null ? [] : [$"{error.Message}. The predictions are not scored."]);
+            _timeNotes.AddRange(_description.Ahead is null ? [] : [$"{error.Message}. The predictions are not scored."]);
             return null;
         }
     }
@@ -404,7 +430,7 @@ internal sealed class MeasuredFile : IMeasuredRows
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>
         feature.IsHistory
-            ? times?.Before(TimeSpan.FromSeconds(feature.Offset ?? 0)) ?? [.. Enumerable.Repeat(-1, _table.Count)]
+            ? times?.Before(TimeSpan.FromSeconds(feature.Offset ?? 0)) ?? [.. Enumerable.Repeat(-1, _table.HeldRows)]
             : times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0)) ?? throw Lack(feature);
 
     private DatasetException Lack(DescribedFeature feature) =>

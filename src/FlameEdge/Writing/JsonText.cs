@@ -7,7 +7,8 @@ namespace FlameEdge.Writing;
 /// <summary>Writes JSON to a text stream in pieces, so that a plan of a million workers is never in memory as one text.</summary>
 internal sealed class JsonText : IDisposable
 {
-    private const int PieceBytes = 1 << 16;
+    // The text of a piece stays below the size of large objects, which are collected late.
+    private const int PieceBytes = 1 << 15;
     private readonly ArrayBufferWriter<byte> _buffer = new(2 * PieceBytes);
     private readonly TextWriter _output;
 

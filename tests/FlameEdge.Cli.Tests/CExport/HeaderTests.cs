@@ -192,7 +192,7 @@ public sealed class HeaderTests : Tool
         var found = await CheckAsync(bench, values, compiler);
 
         Assert.Equal(
-            MeasuredFile.Read(bench.WriteCsv(values), data).Rows(0, found.Length).Numbers,
+            MeasuredFile.Read(bench.WriteCsv(values), data).Parts(found.Length).First().Rows(0, found.Length).Numbers,
             found.SelectMany(static row => row.Features),
             static (one, other) => one.Equals(other) || Math.Abs(one - other) < 1e-5 * Math.Max(1, Math.Abs(one))
         );

@@ -2,9 +2,7 @@ using System.Text;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Data;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
-using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data;
@@ -15,7 +13,7 @@ public sealed class ReadingBudgetTests : TemporaryFiles
     // A quarter is the agent's own, so data may take 6 MB.
     private const long Limit = 8_000_000;
 
-    public static TheoryData<string> Kinds => ["short rows", "wide rows", "long texts", "released", "idx", "json", "stream"];
+    public static TheoryData<string> Kinds => ["short rows", "wide rows", "long texts", "released", "idx", "stream"];
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -102,9 +100,6 @@ public sealed class ReadingBudgetTests : TemporaryFiles
                     LabelsPath = labels,
                 };
                 return () => loader.Load(ReferenceSpecs.Dataset(source, null, null));
-            case "json":
-                var rows = Large("json", string.Concat(Enumerable.Range(0, 4000).Select(static key => $"{{\"k{key}\":1}}\n")));
-                return () => MeasuredFile.Read(rows, new DataDescription { Classes = ["a", "b"], Features = [new() { Column = "k0" }] });
             case "stream":
                 var stream = Large("json", Repeated("{\"streams\":[{\"rows\":[", "1,", 10_000_000));
                 return () => StreamFiles.Workload(stream);

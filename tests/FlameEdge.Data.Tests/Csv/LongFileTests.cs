@@ -1,6 +1,8 @@
+using System.IO.Pipes;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Testing;
@@ -118,11 +120,77 @@ public sealed class LongFileTests : TemporaryFiles
     public void Rows_that_are_appended_after_the_check_are_left_out()
     {
         var path = PathOf(static row => $"{row % 7},1,ok");
-        var table = CsvTable.ReadOutline(path, new(["heat"], [], [], FindNumbers: false), new());
+        var table = CsvTable.ReadOutline(new(["heat"], [], [], FindNumbers: false), columns =>
+            CsvTable.Read(DataFolder.Everywhere, path, columns, new())
+        );
 
         File.AppendAllText(path, "\n1,2");
 
         Assert.Equal((0, Rows), (table.HeldRows, table.Parts(777).Sum(static part => part.Count)));
+    }
+
+    [Theory]
+    [InlineData("[", ",", "]")]
+    [InlineData("", "", "")]
+    public void JSON_is_read_in_parts_with_a_key_that_only_its_last_row_has(string start, string between, string end)
+    {
+        var rows = Enumerable
+            .Range(0, Rows)
+            .Select(static row => $"{{\"heat\": {row},\n\"note\": \"ä\\n\\\"\"{(row == Rows - 1 ? ", \"door\": 7" : "")}}}");
+
+        var file = MeasuredFile.Read(Write("new.json", $"{start}{string.Join($"{between}\n", rows)}{end}"), s_model);
+
+        Assert.Equal(["heat", "note", "door"], file.Columns);
+        Assert.Equal(Enumerable.Range(0, Rows).Select(static row => (float)row), ColumnOf(file, 0));
+        Assert.Equal([float.NaN, 7], ColumnOf(file, 1)[^2..]);
+        var last = file.Parts(PartRows).Select(static part => (part.Count, Place: part.Place(999), Note: part.Cells().Last()[1])).Last();
+        Assert.Equal((PartRows, $"new.json:{(2 * Rows) - 1}", "ä\n\""), (last.Count, Path.GetFileName(last.Place), last.Note));
+    }
+
+    [Theory]
+    [InlineData("{\"heat\": [1]}", "new.json:40001:10: 'heat' holds further values")]
+    [InlineData(" 5 ", "new.json:40001:2: a row is expected")]
+    [InlineData("{\"heat\": 1,}", "new.json:40001:12: malformed JSON")]
+    [InlineData("{\"heat\": 1", "new.json:40001:11: malformed JSON")]
+    public void A_broken_end_of_JSON_is_refused_with_its_place(string end, string fault)
+    {
+        var path = Write("new.json", string.Concat(Enumerable.Repeat("{\"heat\": 1, \"door\": 2}\n", Rows)) + end);
+
+        Assert.Contains(fault, Assert.Throws<DatasetException>(() => MeasuredFile.Read(path, s_model)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void JSON_with_a_new_key_in_each_row_or_an_endless_text_is_refused()
+    {
+        var keys = Write("keys.json", string.Concat(Enumerable.Range(0, Rows).Select(static key => $"{{\"k{key}\":1}}\n")));
+        var text = Write("text.json", $"{{\"heat\": \"{new string('x', 9 << 20)}");
+
+        Assert.Contains("different keys", Assert.Throws<DatasetException>(() => JsonRows.Read(keys)).Message, StringComparison.Ordinal);
+        Assert.Contains("longer than 4 MiB", Assert.Throws<DatasetException>(() => JsonRows.Read(text)).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Rows)]
+    [InlineData(Rows / 2)]
+    public void Ascending_texts_keep_their_codes_also_when_an_earlier_one_returns(int distinct)
+    {
+        var path = PathOf(row => $"1,2,t{row % distinct:00000}");
+
+        var texts = CsvTable.Read(DataFolder.Everywhere, path, new([], ["state"], [], FindNumbers: false), new()).Texts("state")!;
+
+        Assert.Equal(Enumerable.Range(0, distinct).Select(static code => $"t{code:00000}"), texts.Distinct);
+        Assert.Equal(Enumerable.Range(0, Rows).Select(row => row % distinct), Enumerable.Range(0, Rows).Select(texts.Code));
+        Assert.Equal((700, 702), (Array.IndexOf(texts.Matching("t00700"), true), texts.LineOf(700)));
+    }
+
+    [Fact]
+    public void A_pipe_is_refused()
+    {
+        using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+
+        var fault = Assert.Throws<DatasetException>(() => MeasuredFile.Read($"/proc/self/fd/{pipe.GetClientHandleAsString()}", s_model));
+
+        Assert.Contains("this is a pipe", fault.Message, StringComparison.Ordinal);
     }
 
     private static float[] ColumnOf(IMeasuredRows file, int column) =>

@@ -1,3 +1,4 @@
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
@@ -13,7 +14,7 @@ public sealed class PredictedWindowTests : SignalFiles
     [Fact]
     public void A_window_has_the_cells_and_the_class_of_its_last_row()
     {
-        var file = MeasuredFile.Read(FileOf(Counting("aaaabbbbb  ccc")), Model);
+        var file = WindowsOf(FileOf(Counting("aaaabbbbb  ccc")), Model);
 
         Assert.Equal([0f, 2, 4, 6, 6, 8, 11, 13], file.Rows(0, file.Count).Numbers);
         Assert.Equal(["2 a", "6 b", "8 b", "13 c"], file.Cells().Select(static cells => string.Join(' ', cells)));
@@ -25,7 +26,7 @@ public sealed class PredictedWindowTests : SignalFiles
     [Fact]
     public void A_file_without_labels_is_one_signal()
     {
-        var file = MeasuredFile.Read(FileOf(Counting("aabbb"), "X,note"), Model);
+        var file = WindowsOf(FileOf(Counting("aabbb"), "X,note"), Model);
 
         Assert.Equal([0f, 2, 2, 4], file.Rows(0, file.Count).Numbers);
     }
@@ -33,7 +34,7 @@ public sealed class PredictedWindowTests : SignalFiles
     [Fact]
     public void Objects_of_JSON_are_samples_too()
     {
-        var file = MeasuredFile.Read(Write("new.json", """[{ "x": 4 }, { "x": 6 }, { "x": 5 }, { "x": 9 }]"""), Model);
+        var file = WindowsOf(Write("new.json", """[{ "x": 4 }, { "x": 6 }, { "x": 5 }, { "x": 9 }]"""), Model);
 
         Assert.Equal([4f, 6], file.Rows(0, file.Count).Numbers);
         Assert.Equal(["5"], Assert.Single(file.Cells()));
@@ -48,12 +49,12 @@ public sealed class PredictedWindowTests : SignalFiles
             Window = new() { Samples = 2, Features = ["max"] },
         };
 
-        Assert.Equal([3f, 7], MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source))).Rows(0, 1).Numbers);
+        Assert.Equal([3f, 7], WindowsOf(source.Paths[0], ModelOf(Dataset(source))).Rows(0, 1).Numbers);
     }
 
     [Fact]
     public void A_file_of_finished_windows_is_not_cut() =>
-        Assert.Equal([1f, 7], MeasuredFile.Read(FileOf(["7,1"], "x max,x min"), Model).Rows(0, 1).Numbers);
+        Assert.Equal([1f, 7], WindowsOf(FileOf(["7,1"], "x max,x min"), Model).Rows(0, 1).Numbers);
 
     [Theory]
     [InlineData("x,state", "the longest stretch has 2")]
@@ -61,7 +62,7 @@ public sealed class PredictedWindowTests : SignalFiles
     public void A_file_without_a_window_is_refused(string header, string reason) =>
         Assert.Contains(
             reason,
-            Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(Counting("aab"), header), Model)).Message,
+            Assert.Throws<DatasetException>(() => WindowsOf(FileOf(Counting("aab"), header), Model)).Message,
             StringComparison.Ordinal
         );
 
@@ -71,7 +72,7 @@ public sealed class PredictedWindowTests : SignalFiles
         var rows = Enumerable.Range(0, 8).Select(static row => $"{row},a,{"pq"[row % 2]}");
         var source = Source(rows, samples: 2, header: "x,state,machine");
 
-        var file = MeasuredFile.Read(
+        var file = WindowsOf(
             source.Paths[0],
             ModelOf(
                 Dataset(
@@ -90,12 +91,49 @@ public sealed class PredictedWindowTests : SignalFiles
         Assert.Equal(["2", "3", "6", "7"], file.Cells().Select(static cells => cells[0]));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(7)]
+    [InlineData(10)]
+    public void A_long_file_of_mixed_signals_is_cut_while_it_is_read(int step)
+    {
+        // Each machine changes its class after 1003 of its rows, and its value counts its rows.
+        var rows = Enumerable.Range(0, 30_000).Select(static row => $"{row / 2},{"ab"[row / 2 / 1003 % 2]},{"pq"[row % 2]}");
+        var source = Source(rows, samples: 10, step: step, header: "x,state,machine");
+        var model = ModelOf(
+            Dataset(
+                source,
+                new()
+                {
+                    Kind = "column",
+                    Column = "machine",
+                    Value = "p",
+                }
+            )
+        );
+        int[] ends = [.. Enumerable.Range(0, 30_000).Where(row => row / 2 % 1003 is >= 9 and var at && (at - 9) % step == 0)];
+
+        var file = MeasuredFile.Read(source.Paths[0], model);
+
+        var parts = file.Parts(500).ToList();
+        Assert.Equal((ends.Length, 500), (file.Count, parts[0].Count));
+        Assert.Equal(
+            ends.SelectMany(static row => new float[] { (row / 2) - 9, row / 2 }),
+            parts.SelectMany(static part => part.Rows(0, part.Count).Numbers)
+        );
+        Assert.Equal(
+            ends.Select(static row => $"{"pq"[row % 2]}"),
+            parts.SelectMany(static part => part.Cells()).Select(static cells => cells[2])
+        );
+        Assert.EndsWith($":{ends[^1] + 2}", parts[^1].Place(parts[^1].Count - 1), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_measured_label_is_scored_by_its_mean()
     {
         var source = Source(["0,1", "1,2", "2,4", "3,8"], samples: 2) with { PredictsNumbers = true };
 
-        Assert.Equal([1.5, 6], MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source))).Measured!.Values.ToArray());
+        Assert.Equal([1.5, 6], WindowsOf(source.Paths[0], ModelOf(Dataset(source))).Measured!.Values.ToArray());
     }
 
     [Fact]
@@ -116,8 +154,10 @@ public sealed class PredictedWindowTests : SignalFiles
             Features = [.. WindowFeatures.NamesOf(settings).Select(static name => new DescribedFeature { Column = name })],
         };
 
-        var file = MeasuredFile.Read(FileOf(samples.Select(static sample => $"{sample},a"), "motor x,note"), model);
+        var file = WindowsOf(FileOf(samples.Select(static sample => $"{sample},a"), "motor x,note"), model);
 
         Assert.Equal(WindowFeatures.Of(settings, [samples]), file.Rows(0, file.Count).Numbers);
     }
+
+    private static IMeasuredRows WindowsOf(string path, DataDescription model) => Assert.Single(MeasuredFile.Read(path, model).Parts(100));
 }

@@ -64,15 +64,20 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     /// <param name="description">The data that the model has learned from.</param>
     /// <param name="time">The columns with the time of each row.</param>
     /// <param name="others">The file's rows that are not predicted.</param>
+    /// <param name="stamps">The times; null to read them.</param>
     /// <exception cref="DatasetException">The columns hold no times, or the file mixes several series.</exception>
-    public static TimeLine Of(DataDescription description, IReadOnlyList<string> time, CsvTable table, OtherSeries others)
+    public static TimeLine Of(
+        DataDescription description,
+        IReadOnlyList<string> time,
+        CsvTable table,
+        OtherSeries others,
+        TimeStamps? stamps = null
+    )
     {
         var parts = description.Series ?? [];
         string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
         var calendar = description.Features.FirstOrDefault(static feature => feature.IsCalendar);
-
-        // The rows of a single day do not show whether day or month comes first.
-        var stamps = TimeStamps.Of(table, time, Enum.TryParse<DateOrder>(calendar?.DateOrder, out var order) ? order : null);
+        stamps ??= TimeStamps.Of(table, time, LearnedOrderOf(description));
         var rows = RowsOf(table, stamps, time, labels, parts);
         TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
@@ -89,6 +94,12 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
             Notes = [.. Guesses(table, stamps), .. line.Notes],
         };
     }
+
+    /// <summary>The order of day and month that a model has learned. The rows of a single day do not show it.</summary>
+    public static DateOrder? LearnedOrderOf(DataDescription description) =>
+        Enum.TryParse<DateOrder>(description.Features.FirstOrDefault(static one => one.IsCalendar)?.DateOrder, out var order)
+            ? order
+            : null;
 
     private static WrittenClock ClockOf(CsvTable table, IReadOnlyList<string> time, TimeStamps stamps) =>
         WrittenClock.Of(table, time, stamps) ?? throw WrittenClock.Lack(table, time);

@@ -4,81 +4,137 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>The windows of a file that a model is applied to, in the order of their last rows.</summary>
-/// <remarks>Immutable; safe for many readers. Values are computed when they are asked for.</remarks>
+/// <summary>The windows of a file that a model is applied to, in the order of their last rows. They are cut while it is read.</summary>
 internal sealed class MeasuredWindows
 {
-    private readonly ModelWindow _model;
-    private readonly FileWindows _file;
-    private readonly NumberValues?[] _columns;
-    private readonly int[] _order;
+    private const int PartRows = 1 << 11;
 
-    /// <summary>Cuts a file into windows in the same way as a job does.</summary>
+    private readonly CsvTable _table;
+    private readonly ModelWindow _model;
+    private readonly DataDescription _description;
+    private readonly string? _series;
+    private readonly string[] _numbers;
+
+    /// <summary>Counts the windows of a file, which are those that a job cuts.</summary>
     /// <param name="model">The windows that the model takes.</param>
     /// <param name="description">The data that the model was learned from.</param>
-    /// <param name="labels">The file's classes; null if it has none.</param>
     /// <exception cref="DatasetException">The file has rows, but no window.</exception>
-    public MeasuredWindows(CsvTable table, ModelWindow model, DataDescription description, FileLabels? labels)
+    public MeasuredWindows(CsvTable table, ModelWindow model, DataDescription description)
     {
-        var series = description.Series is [var column, ..] ? table.Texts(column) : null;
-        var texts = description.Label is { } label ? table.Texts(label) : null;
+        _table = table;
         _model = model;
-        _columns = [.. model.Columns.Select(name => NumbersOf(table, name))];
-        _file = new(table, ChosenRows.All(table.Count), model.Window, series, (before, row) =>
-            labels is null
-            || (labels.Classes[before] == labels.Classes[row] && (labels.Classes[row] >= 0 || texts?.Code(before) == texts?.Code(row)))
-        );
-        _order = [.. ChosenRows.All(_file.Count).OrderBy(_file.LastPlaceOf)];
+        _description = description;
+        _series = description.Series is [var column, ..] && table.Texts(column) is not null ? column : null;
+        _numbers = [.. table.NumericColumns.Select(static one => one.Name)];
+        var covered = 0;
+        var longest = 0;
+        foreach (var (_, _, _, signal) in Cut([], signal => longest = Math.Max(longest, signal.Stretch)))
+        {
+            Count++;
+            covered += signal.Stretch == model.Window.Samples ? model.Window.Samples : Step;
+        }
+
+        Warning = FileWindows.WarningOf(table.Name, table.Count - covered, table.Count, model.Window.Samples);
         if (Count == 0 && table.Count > 0)
         {
-            throw FileWindows.None(table.Path, model.Window.Samples, _file.LongestStretch, "Give a longer recording");
+            throw FileWindows.None(table.Path, model.Window.Samples, longest, "Give a longer recording");
         }
     }
 
     /// <summary>Number of windows.</summary>
-    public int Count => _order.Length;
+    public int Count { get; }
 
     /// <inheritdoc cref="FileWindows.Warning"/>
-    public DataText? Warning => _file.Warning;
+    public DataText? Warning { get; }
 
-    /// <summary>The last row of a window.</summary>
-    public int RowOf(int window) => _file.LastPlaceOf(_order[window]);
+    /// <summary>The measured labels, without their values; null if the file lacks one of them.</summary>
+    public MeasuredLabels? Measured =>
+        _description.Measured is { } labels && labels.All(label => PlaceOf(label.Column) >= 0)
+            ? new(default, []) { Labels = [.. labels.Select(static label => label.Scaled)] }
+            : null;
 
-    /// <summary>The inputs of the model for some windows.</summary>
-    public MeasuredRows Rows(int first, int count)
+    private int Step => _model.Window.Step ?? _model.Window.Samples;
+
+    /// <summary>The windows in parts of this length.</summary>
+    /// <exception cref="DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<IMeasuredRows> Parts(IMeasuredRows file, int windows) =>
+        Windows().Chunk(windows).Select(some => new WindowRows(file, some, PlaceOf));
+
+    private int PlaceOf(string column) => Array.IndexOf(_numbers, _table.Numbers(column)?.Name);
+
+    private IEnumerable<CutWindow> Windows()
     {
-        var places = _model.Places;
-        var values = new float[_columns.Length * _model.Recipe.Count];
-        var numbers = new float[checked(count * places.Length)];
-        for (var window = 0; window < count; window++)
+        int[] columns = [.. _model.Columns.Select(PlaceOf)];
+        int[] labels = [.. Measured?.Labels.Select(label => PlaceOf(label.Column)) ?? []];
+        double[] missing = [.. Enumerable.Repeat(double.NaN, _model.Window.Samples)];
+        var values = new float[columns.Length * _model.Recipe.Count];
+        var next = 0;
+        using var reader = _table.OpenCells();
+        foreach (var (row, line, label, signal) in Cut(_numbers, onRow: null))
         {
-            _file.Write(_order[first + window], _columns, _model.Recipe, values);
-            for (var input = 0; input < places.Length; input++)
+            foreach (var (at, column) in columns.Index())
             {
-                numbers[(window * places.Length) + input] = values[places[input]];
+                _model.Recipe.Write(
+                    column < 0 ? missing : signal.SamplesOf(column),
+                    values.AsSpan(at * _model.Recipe.Count, _model.Recipe.Count)
+                );
             }
-        }
 
-        return new(count, numbers, []);
+            if (reader.Read(skipped: row - next) is not { } cells)
+            {
+                yield break;
+            }
+
+            next = row + 1;
+            yield return new(
+                Array.ConvertAll(_model.Places, input => values[input]),
+                Array.ConvertAll(labels, column => WindowRecipe.MeanOf(signal.SamplesOf(column))),
+                label,
+                [.. _numbers.Select((_, column) => signal.SamplesOf(column)[^1])],
+                cells,
+                $"{_table.Path}:{line}"
+            );
+        }
     }
 
-    /// <summary>The mean of each measured label in each window; null if the file lacks one of them.</summary>
-    public MeasuredLabels? MeansOf(IReadOnlyList<DescribedLabel> labels)
+    // The last row of each window, with its line and its class. The signal has the window's samples of these columns until the next.
+    private IEnumerable<(int Row, int Line, int Label, SignalCut Signal)> Cut(string[] numbers, Action<SignalCut>? onRow)
     {
-        NumberValues?[] columns = [.. labels.Select(label => NumbersOf(_file.Table, label.Column))];
-        if (Array.Exists(columns, static column => column is null))
+        var samples = _model.Window.Samples;
+        var rowsLeft = _series is null ? [_table.Count] : _table.Texts(_series)!.Counts(); // The constructor has found the column.
+        var signals = new SignalCut?[rowsLeft.Length];
+        var values = new double[numbers.Length];
+        var start = 0;
+        string[] bands = _description is { Bands: not null, Label: { } banded } ? [banded] : [];
+        foreach (var part in _table.Parts(PartRows, all => all with { Numbers = [.. numbers, .. bands] }))
         {
-            return null;
+            var columns = Array.ConvertAll(numbers, name => part.Numbers(name)!.Values); // Each part has the columns that were asked for.
+            var series = _series is null ? null : part.Texts(_series);
+            var texts = _description.Label is null ? null : part.Texts(_description.Label);
+            var classes = FileLabels.Of(part, _description)?.Classes;
+            for (var row = 0; row < part.Count; row++)
+            {
+                for (var column = 0; column < columns.Length; column++)
+                {
+                    values[column] = columns[column][row];
+                }
+
+                // A file may have thousands of signals, so one holds samples only until its end, and none if it is too short.
+                var own = series?.Code(row) ?? 0;
+                var signal = signals[own] ??= new(samples, Step, rowsLeft[own] < samples ? 0 : numbers.Length);
+                signals[own] = --rowsLeft[own] > 0 ? signal : null;
+
+                // Each unknown class has a number of its own.
+                var label = classes?[row] ?? -1;
+                var ends = signal.Add(label >= 0 ? label : -1 - (texts?.Code(row) ?? 0), values);
+                onRow?.Invoke(signal);
+                if (ends)
+                {
+                    yield return (start + row, part.LineOf(row), label, signal);
+                }
+            }
+
+            start += part.Count;
         }
-
-        double[] means = [.. _order.SelectMany(window => columns.Select(column => WindowRecipe.MeanOf(_file.SamplesOf(window, column))))];
-        return new(means, []) { Labels = [.. labels.Select(static label => label.Scaled)] };
     }
-
-    /// <summary>The cells of each window's last row.</summary>
-    public IEnumerable<IReadOnlyList<string>> LastCells() =>
-        _file.Table.CellsOf(_order.Select(_file.LastPlaceOf)).Select(static row => row.Cells);
-
-    private static NumberValues? NumbersOf(CsvTable table, string name) =>
-        table.Numbers(name) is { IsNumeric: true } column ? column.Values : null;
 }
