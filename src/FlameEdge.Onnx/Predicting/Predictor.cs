@@ -43,7 +43,7 @@ public sealed class Predictor : IDisposable
         try
         {
             _module = file.Module is { } module ? new(module, Description, engines) : null;
-            _session = file.WithOwnTrees is { } trees
+            _session = TreeGraph.WithOwnOperator(file.Content) is { } trees
                 ? Sessions.OpenBuilt(trees, name)
                 : Sessions.OpenPredictor(file.Content, name, Description is { Shape: [_, _, _], IsTexture: false });
         }

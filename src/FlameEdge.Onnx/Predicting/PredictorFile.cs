@@ -6,7 +6,6 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Modules;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
-using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Predicting.Modules;
 using Google.Protobuf;
 
@@ -24,9 +23,6 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
 
     /// <summary>False if a predictor need not keep the bytes, because it is never saved or opened again.</summary>
     public bool IsKept { get; init; } = true;
-
-    /// <summary>The graph with our own operator for its trees, which runs in place of <see cref="Content"/>; else null.</summary>
-    public ModelProto? WithOwnTrees { get; private init; }
 
     /// <summary>Reads the file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
@@ -62,8 +58,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
 
             var model = ModelProto.Parser.ParseFrom(content);
             Check(model, name);
-            var file = Described(content, model.MetadataProps.ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal));
-            return model.Graph?.Name == TreeGraph.Name && TreeSums.TryReplace(model.Graph) ? file with { WithOwnTrees = model } : file;
+            return Described(content, model.MetadataProps.ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal));
         }
         catch (Exception error)
             when (error

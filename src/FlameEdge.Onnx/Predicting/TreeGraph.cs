@@ -1,6 +1,8 @@
+using System.Text;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -10,8 +12,8 @@ namespace FlameEdge.Onnx.Predicting;
 /// <seealso href="https://onnx.ai/onnx/operators/onnx_aionnxml_TreeEnsembleRegressor.html"/>
 internal sealed class TreeGraph
 {
-    /// <summary>The name of the graph, which a predictor keeps.</summary>
-    public const string Name = "flame-edge";
+    // A predictor keeps the name of its network's graph.
+    private const string Name = "flame-edge";
 
     // The last version of ai.onnx.ml that has the operator, and the version of the format that was released with it.
     private const int TreeOpset = 3;
@@ -45,6 +47,19 @@ internal sealed class TreeGraph
         model.OpsetImport.Add(new OperatorSetIdProto { Version = Opset });
         model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.MlDomain, Version = TreeOpset });
         return model;
+    }
+
+    /// <summary>A checked predictor with <see cref="TreeSums"/> in place of its trees; null if it has none that a job has grown.</summary>
+    public static ModelProto? WithOwnOperator(byte[] predictor)
+    {
+        // Parsing would copy all weights of a network.
+        if (predictor.AsSpan().IndexOf(Encoding.UTF8.GetBytes(TreeChecks.Operator)) < 0)
+        {
+            return null;
+        }
+
+        var model = ModelProto.Parser.ParseFrom(predictor);
+        return model.Graph?.Name == Name && TreeSums.TryReplace(model.Graph) ? model : null;
     }
 
     private AttributeProto[] AttributesOf(TreeModel trees)

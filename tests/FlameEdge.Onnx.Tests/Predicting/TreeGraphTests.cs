@@ -162,7 +162,7 @@ public sealed class TreeGraphTests
 
     [Fact]
     public void A_predictor_runs_its_trees_with_our_own_operator() =>
-        Assert.Contains(PredictorFile.Parse(PredictorOf(s_presses), "predictor.onnx").WithOwnTrees!.Graph.Node, TreeSums.Operator.Is);
+        Assert.Contains(TreeGraph.WithOwnOperator(PredictorOf(s_presses))!.Graph.Node, TreeSums.Operator.Is);
 
     [Fact]
     public void A_damaged_model_gives_no_file()
