@@ -10,7 +10,7 @@ services:
       - ./mosquitto.conf:/mosquitto/config/mosquitto.conf:ro
       - broker:/mosquitto/data
 
-  # Makes the page's password and certificate at the first start.
+  # Makes the dashboard's password and certificate at the first start.
   secrets:
     build: &build { context: ../../out/device, dockerfile: ../../samples/container/Containerfile }
     entrypoint: [sh, /page-secrets.sh, "${PAGE_HOST:-localhost}"]

@@ -114,7 +114,7 @@ public static class FlameEdgeHost
             ControllerVerb.Create(parts.Time),
             DoctorVerb.Create(parts.Engines),
             ConfigExplainVerb.Create(parts),
-            new Command("topology", "Show how a job's workers exchange models, and write the access rights for it.")
+            new Command("topology", "Show how a job's workers exchange models, or write a fleet's access rights.")
             {
                 TopologyExpandVerb.Create(jobs),
                 TopologyGraphVerb.Create(jobs),

@@ -147,7 +147,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         if (options is { Access: not null, IsTls: false, HasPasswords: false })
         {
             throw new ChannelException(
-                "an access list identifies clients by their certificates or passwords: "
+                "access rights identify clients by their certificates or passwords: "
                     + "give the embedded broker authorities, a certificate and its key, or a password file"
             );
         }

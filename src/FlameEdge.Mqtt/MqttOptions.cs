@@ -137,7 +137,7 @@ public sealed class MqttOptions
     /// <summary>How long the broker keeps messages for an offline agent. A cluster keeps none.</summary>
     public TimeSpan SessionExpiry { get; set; } = TimeSpan.FromHours(1);
 
-    /// <summary>True for an agent of a fleet: the broker posts the state <c>lost</c> if its connection breaks.</summary>
+    /// <summary>True for an agent of a fleet: the broker publishes the state <c>lost</c> if its connection breaks.</summary>
     public bool PostsState { get; set; }
 
     /// <summary>The folder that stores answers and commands for this agent until they have taken effect; null to store none.</summary>

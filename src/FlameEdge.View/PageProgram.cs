@@ -40,16 +40,14 @@ internal static class PageProgram
                 log,
                 TimeProvider.System
             );
-            writeLine(
-                $"Open this address in a browser{(server.Address.IsLoopback ? " on this machine" : string.Empty)}. Ctrl-C ends the page."
-            );
+            writeLine($"Open the dashboard in a browser{(server.Address.IsLoopback ? " on this machine" : string.Empty)}. Ctrl+C ends it.");
             writeLine($"{server.Address}");
             await server.RunAsync(input, cancellationToken);
             return ExitCode.Ok;
         }
         catch (SocketException error)
         {
-            await log.WriteLineAsync($"the page cannot listen: {error.Message}; check --address and --port");
+            await log.WriteLineAsync($"the dashboard cannot listen: {error.Message}; check --address and --port");
             return ExitCode.PortInUse;
         }
         catch (Exception error) when (error is FlameEdgeException or IOException or OptionsValidationException)

@@ -16,7 +16,7 @@ public sealed partial class FlameEdgeClient
         return (await ProblemReading.CheckAsync(session, notices, cancellationToken).ConfigureAwait(false)).Report;
     }
 
-    /// <summary>Streams the fleet's problems at each change, for the web page.</summary>
+    /// <summary>Streams the fleet's problems at each change, for the dashboard.</summary>
     internal IAsyncEnumerable<ProblemReading> WatchProblemsAsync(CancellationToken cancellationToken) =>
         StreamAsync((session, token) => ProblemFeed.WatchAsync(session, Options.NamedController is not null, token), cancellationToken);
 }

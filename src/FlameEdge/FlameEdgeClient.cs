@@ -256,12 +256,12 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <inheritdoc cref="ClientConnection.WaitAsync"/>
     internal Task WaitForBrokerAsync(CancellationToken cancellationToken) => _connection.WaitAsync(cancellationToken);
 
-    /// <summary>Opens the MQTT session itself, for the web page.</summary>
+    /// <summary>Opens the MQTT session itself, for the dashboard.</summary>
     internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
 
     /// <summary>
-    /// Streams the messages of several topics and the controller's configuration, for the web page. Also finds retained messages on brokers
-    /// that send none for wildcards.
+    /// Streams the messages of several topics and the controller's configuration, for the dashboard. Also finds retained messages on
+    /// brokers that send none for wildcards.
     /// </summary>
     internal IAsyncEnumerable<Bulletin> WatchNoticesAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
         StreamAsync(
@@ -269,7 +269,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Reads a brief history, hourly figures, or a history that ends in the past, for the web page.</summary>
+    /// <summary>Reads a brief history, hourly figures, or a history that ends in the past, for the dashboard.</summary>
     internal IAsyncEnumerable<LiveWindow> ReadHistoryAsync(
         LiveDevice device,
         TimeSpan span,
@@ -291,7 +291,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Reads the spectrum of each axis of a device's last burst, for the web page.</summary>
+    /// <summary>Reads the spectrum of each axis of a device's last burst, for the dashboard.</summary>
     internal IAsyncEnumerable<System.Text.Json.JsonElement> ReadSpectrumAsync(LiveDevice device, CancellationToken cancellationToken) =>
         StreamAsync(
             (session, token) => new DeviceHistory(session.Session.Live, device.Key, Options.Timeout, _time).ReadSpectrumAsync(token),

@@ -121,7 +121,7 @@ public sealed partial class FlameEdgeModel : IDisposable
         ArgumentNullException.ThrowIfNull(row);
         using var call = _calls.Enter();
         return SampleShape.Count > 0
-                ? throw new InvalidOperationException("The model takes images, raw windows or values without names. Use PredictSample")
+                ? throw new InvalidOperationException("The model takes pictures, raw windows or values without names. Use PredictSample")
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
             : Signed(OneRow.Of(row));
     }

@@ -81,7 +81,7 @@ public sealed class RefusalTests : IDisposable
     [Theory]
     [InlineData("--broker", "run", "job.json", "--worker", "trainer_0")]
     [InlineData("--worker", "run", "job.json", "--broker", "mqtt://127.0.0.1:1")]
-    [InlineData("there is no verb 'topology'", "topology", "expand", "job.json")]
+    [InlineData("there is no command 'topology'", "topology", "expand", "job.json")]
     public async Task A_command_line_a_device_does_not_have(string says, params string[] args) =>
         await RefusedAsync(ExitCode.BadJob, says, args);
 

@@ -6,11 +6,11 @@ namespace FlameEdge.Cli.Tests;
 public class CommandLineTests : Tool
 {
     [Theory]
-    [InlineData("there is no verb 'runn' (did you mean 'run'?)", "runn", "job.yaml")]
-    [InlineData("there is no verb 'validate' (did you mean 'job validate'?)", "validate", "job.yaml")]
-    [InlineData("there is no verb 'valdate' (did you mean 'validate'?)", "job", "valdate")]
-    [InlineData("there is no verb 'Run' (did you mean 'run'?)", "Run", "job.yaml")]
-    [InlineData("a verb is missing; use validate", "job")]
+    [InlineData("there is no command 'runn' (did you mean 'run'?)", "runn", "job.yaml")]
+    [InlineData("there is no command 'validate' (did you mean 'job validate'?)", "validate", "job.yaml")]
+    [InlineData("there is no command 'valdate' (did you mean 'validate'?)", "job", "valdate")]
+    [InlineData("there is no command 'Run' (did you mean 'run'?)", "Run", "job.yaml")]
+    [InlineData("a command is missing; use validate", "job")]
     [InlineData("there is no option '--resum' (did you mean '--resume'?)", "run", "job.yaml", "--resum")]
     [InlineData("there is no option '--brokr' (did you mean '--broker'?)", "run", "--brokr", "localhost")]
     [InlineData("there is no option '--OUT' (did you mean '--out'?)", "run", "job.yaml", "--OUT=x")]

@@ -195,7 +195,7 @@ public class RequestTests
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "flame-edge view",
+            "watch or view",
             await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
             StringComparison.Ordinal
         );

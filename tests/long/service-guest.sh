@@ -84,7 +84,7 @@ install_tool() {
   refuses 9000 flame-edge service install "${login[@]}" --port 9000
   must flame-edge service install "${login[@]}" --notify http://127.0.0.1:9000/secret-hook 'hall/#'
   tee log <said
-  check 'the page runs before the broker' get ''
+  check 'the dashboard runs before the broker' get ''
 }
 
 install_agent() {
@@ -106,7 +106,7 @@ first_boot() {
   first=$(pid)
   sleep 70
   start_plant
-  check 'the page has a history' has_history
+  check 'the dashboard has a history' has_history
   touch wet
   check 'the webhook has the first alarm' grep -q 'leak is true' webhook
   must test "$(pid)" = "$first"
@@ -189,7 +189,7 @@ reboot_on() {
 good_card_boot() {
   install_tool
   start_plant
-  check 'the page has a history' has_history
+  check 'the dashboard has a history' has_history
   touch wet
   check 'both pumps leak' shows 'Alarms: 2' flame-edge service status
   reboot_on full

@@ -96,7 +96,7 @@ service_arm64() {
   use_debian libraries arm64 --variant=extract --include=libc6,libstdc++6,libssl3
   start_sensor
   start_watch qemu-aarch64 -L "$builds/libraries" "$work/lib/flame-edge/flame-edge"
-  check 'the page shows the history of the sensor' has_history
+  check 'the dashboard shows the history of the sensor' has_history
   touch "$work/wet"
   check 'a leak is an alarm' grep -q 'ALARM.*leak' "$work/log"
 }
@@ -140,7 +140,7 @@ measure_service() {
   start_sensor 100
   start_watch "$work/bin/flame-edge"
   tool=$!
-  check 'the page shows a history' has_history
+  check 'the dashboard shows a history' has_history
   curl -s -b "$work/cookies" -m 720 "$(page | cut -d'?' -f1)api/devices" >"$work/stream" &
   sleep 90
   before=$(awk '/^write_bytes/ { print $2 }' "/proc/$tool/io")

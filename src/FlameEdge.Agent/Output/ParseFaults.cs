@@ -26,8 +26,8 @@ internal static class ParseFaults
         if (verbs.Count > 0 && command.Action is null)
         {
             var fault = parsed.UnmatchedTokens is [var mistyped, ..]
-                ? Unknown("verb", mistyped, Nearest(mistyped, verbs) ?? Deeper(mistyped, command))
-                : "a verb is missing";
+                ? Unknown("command", mistyped, Nearest(mistyped, verbs) ?? Deeper(mistyped, command))
+                : "a command is missing";
             return [$"{fault}; use {string.Join(", ", verbs)}"];
         }
 

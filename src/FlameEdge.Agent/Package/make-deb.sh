@@ -34,7 +34,7 @@ COPYRIGHT
 gzip -9n > "$doc/changelog.gz" <<CHANGELOG
 flame-edge-agent ($VERSION) unstable; urgency=medium
 
-  * Version $VERSION for devices of the class $PROFILE.
+  * Version $VERSION for gateways of the class $PROFILE.
 
  -- $maintainer  $(date -R -r "$here/package.conf")
 CHANGELOG
@@ -57,7 +57,7 @@ Depends: libc6 (>= 2.$glibc), libstdc++6, libgcc-s1, libssl3, adduser
 Recommends: ca-certificates
 Section: net
 Priority: optional
-Description: FlameEdge agent for devices of the class $PROFILE
+Description: FlameEdge agent for gateways of the class $PROFILE
  Learning on fleets of edge devices over MQTT, as a systemd service.
 CONTROL
 echo /etc/flameedge/agent.json > "$work/DEBIAN/conffiles"

@@ -11,7 +11,7 @@ internal sealed class RunVerbOptions
     {
         var isTool = parts.Tool is not null;
         Worker.Required = !isTool;
-        Runtime.Description = $"engine that trains if the job names none: {string.Join(", ", parts.Engines.Select(engine => engine.Name))}";
+        Runtime.Description = $"runtime for a job that names none: {string.Join(", ", parts.Engines.Select(engine => engine.Name))}";
         Runtime.Validators.Add(option => RunOptionChecks.Runtime(option, parts.Engines));
         Port.Validators.Add(RunOptionChecks.Port);
         Folder.Validators.Add(RunOptionChecks.Folder);

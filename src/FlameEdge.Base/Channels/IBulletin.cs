@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels;
 
-/// <summary>Posts and reads the JSON messages of agents, controllers and operators.</summary>
+/// <summary>Publishes and reads the JSON messages of agents, controllers and operators.</summary>
 /// <remarks>Thread-safe. Brokers can lose retained notices, so the writer's transport publishes them again after every reconnect.</remarks>
 public interface IBulletin
 {
@@ -158,7 +158,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
         if (Agent is null || Job == s_anyJobName || Kind == BulletinKind.Alive)
         {
             throw new InvalidOperationException(
-                "to post a notice, its topic must name one agent and at most one job. Only the transport posts the kind Alive"
+                "to publish a notice, its topic must name one agent and at most one job. Only the transport publishes the kind Alive"
             );
         }
 
@@ -166,7 +166,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
         {
             throw new ArgumentException(
                 $"a retained notice holds at most {MaxBytes} bytes, this {Kind} has {json.Length}"
-                    + $"{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}",
+                    + $"{(Kind == BulletinKind.Config ? string.Empty : "; publish a summary with a hash of the rest")}",
                 nameof(json)
             );
         }

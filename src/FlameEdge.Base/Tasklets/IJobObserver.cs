@@ -28,7 +28,7 @@ public interface IJobObserver
     /// <summary>A worker reports an event as JSON. By default nothing happens.</summary>
     void Happened(WorkerId worker, JobEvent happened) { }
 
-    /// <summary>The job is over, and a client has a model of its own. By default nothing happens.</summary>
+    /// <summary>The job is over, and a trainer has a model of its own. By default nothing happens.</summary>
     void PersonalModelEnded(WorkerId worker, PersonalModel end) { }
 
     /// <summary>The job is over.</summary>

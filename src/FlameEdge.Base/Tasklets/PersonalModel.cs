@@ -4,11 +4,11 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>A client's own model at the end of a job.</summary>
+/// <summary>A trainer's own model at the end of a job.</summary>
 /// <param name="Kind">How the model was made.</param>
 /// <param name="Model">Its parameters.</param>
-/// <param name="Shared">The last shared model's score on the client's held-out rows; null if it has none.</param>
-/// <param name="Own">The score of the client's own model on the same rows.</param>
+/// <param name="Shared">The last shared model's score on the trainer's held-out rows; null if it has none.</param>
+/// <param name="Own">The score of the trainer's own model on the same rows.</param>
 /// <param name="Exporter">
 /// Exports the model for other programs, only during the call of the observer; null if the engine cannot export.
 /// </param>
@@ -23,6 +23,6 @@ public sealed record PersonalModel(
     /// <summary>Classes, features and preprocessing of the rows that it was learned from; null if the workers agreed on none.</summary>
     public DataDescription? Description { get; init; }
 
-    /// <summary>The last round in which the client trained; 0 if it has not trained since it started.</summary>
+    /// <summary>The last round in which the trainer trained; 0 if it has not trained since it started.</summary>
     public int Round { get; init; }
 }

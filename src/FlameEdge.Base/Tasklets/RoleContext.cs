@@ -110,10 +110,10 @@ public sealed record RoleContext
     /// <summary>Receives what this worker reports.</summary>
     public required IJobObserver Observer { get; init; }
 
-    /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the page. Null means that it lacks nothing.</summary>
+    /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the dashboard. Null if nothing.</summary>
     internal Action<string?> Lacks { get; init; } = static _ => { };
 
-    /// <summary>Reports what a live site knows of each class, for <c>job show</c> and the page.</summary>
+    /// <summary>Reports what a live site knows of each class, for <c>job show</c> and the dashboard.</summary>
     internal Action<IReadOnlyList<SiteClass>> Knows { get; init; } = static _ => { };
 
     /// <summary>This worker's log.</summary>

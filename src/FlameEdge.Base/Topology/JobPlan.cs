@@ -37,7 +37,7 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
     /// <summary>The worker with this name, or null.</summary>
     public WorkerPlan? Find(WorkerId id) => _byId.Value.GetValueOrDefault(id);
 
-    /// <summary>The top aggregator of a federated job, or the first peer in a job without a server; null if there is none.</summary>
+    /// <summary>The top aggregator of a federated job, or the first peer in a job without an aggregator; null if there is none.</summary>
     public WorkerPlan? Top => Workers.FirstOrDefault(IsTop);
 
     /// <summary>
@@ -49,11 +49,11 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
         ) && !Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Fetch));
 
     /// <summary>
-    /// The servers that fetch no model. There are several if the job runs experiments side by side, and none in a job without a server.
+    /// The top aggregators, which fetch no model. A job with experiments side by side has several; one without an aggregator has none.
     /// </summary>
     public IReadOnlyList<WorkerPlan> Servers => [.. Workers.Where(worker => IsTop(worker) && Distributes(worker))];
 
-    /// <summary>A server and all workers that receive its models, directly or through aggregators.</summary>
+    /// <summary>A top aggregator and all workers that receive its models, directly or through aggregators.</summary>
     public IReadOnlySet<WorkerId> Experiment(WorkerPlan server)
     {
         var known = new HashSet<WorkerId> { server.Id };

@@ -29,25 +29,25 @@ public sealed record JobSpec
     /// <summary>The number of rounds, and the rules for ending a round.</summary>
     public RoundSpec Rounds { get; init; } = new();
 
-    /// <summary>The algorithm by which the server computes the next model. Some algorithms also change how clients train.</summary>
+    /// <summary>How the top aggregator computes the next model. Some algorithms also change how trainers train.</summary>
     public OptimizerSpec Optimizer { get; init; } = new();
 
     /// <summary>The rule that replaces the mean in every aggregator; null for the mean.</summary>
     public RobustSpec? Robust { get; init; }
 
-    /// <summary>Settings for the differential privacy of the job's clients; null for none.</summary>
+    /// <summary>Settings for the differential privacy of the job's trainers; null for none.</summary>
     public PrivacySpec? Privacy { get; init; }
 
     /// <summary>Settings for masking the updates; null for unmasked updates.</summary>
     public SecureAggregationSpec? SecureAggregation { get; init; }
 
-    /// <summary>Settings for a personal model on each client; null for none.</summary>
+    /// <summary>Settings for a personal model on each trainer; null for none.</summary>
     public PersonalSpec? Personal { get; init; }
 
-    /// <summary>The sampler that chooses the rows that a client learns from; null for all rows.</summary>
+    /// <summary>The sampler that chooses the rows that a trainer learns from; null for all rows.</summary>
     public SamplerSpec? Sampler { get; init; }
 
-    /// <summary>True if all clients have the same weight, regardless of their number of samples.</summary>
+    /// <summary>True if all trainers have the same weight, regardless of their number of samples.</summary>
     public bool CountsAlike => Optimizer.CountsAlike || Privacy is not null;
 
     /// <summary>Backend of channels that name none: <c>mqtt</c>, <c>tcp</c> or <c>memory</c>.</summary>

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>How the server computes the next model from the updates. A null setting has the default of the optimizer's kind.</summary>
+/// <summary>How the top aggregator computes the next model. A null setting has the default of the optimizer's kind.</summary>
 public sealed record OptimizerSpec
 {
-    /// <summary>The kinds that change a client's gradients, or what it sends.</summary>
+    /// <summary>The kinds that change a trainer's gradients, or what it sends.</summary>
     public const string FedProx = "fedprox",
         FedDyn = "feddyn",
         Scaffold = "scaffold",
@@ -18,7 +18,7 @@ public sealed record OptimizerSpec
     /// </summary>
     public string Kind { get; init; } = "fedavg";
 
-    /// <summary>The server's learning rate η; above 0.</summary>
+    /// <summary>The top aggregator's learning rate η; above 0.</summary>
     public double? Rate { get; init; }
 
     /// <summary>β of <c>fedavgm</c>; in [0, 1).</summary>
@@ -51,7 +51,7 @@ public sealed record OptimizerSpec
     /// <summary>The custom optimizer; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
-    /// <summary>True if the optimizer gives all clients the same weight, regardless of their number of samples.</summary>
+    /// <summary>True if the optimizer gives all trainers the same weight, regardless of their number of samples.</summary>
     public bool CountsAlike => Kind is FedDyn or Scaffold;
 
     /// <summary>Kind and settings as a job writes them, in one line: <c>fedadam rate 0.1</c>.</summary>

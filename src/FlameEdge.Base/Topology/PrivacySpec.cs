@@ -2,21 +2,21 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Differential privacy of a job's clients.</summary>
+/// <summary>Differential privacy of a job's trainers.</summary>
 public sealed record PrivacySpec
 {
-    /// <summary>The aggregator adds the noise and must be trusted. The models reveal little about any single client.</summary>
+    /// <summary>The aggregator adds the noise and must be trusted. The models reveal little about any single trainer.</summary>
     public const string Server = "server";
 
     /// <summary>
-    /// Each client adds noise to its own update. No other party needs to be trusted, but the model contains far more noise.
+    /// Each trainer adds noise to its own update. No other party needs to be trusted, but the model contains far more noise.
     /// </summary>
     public const string Client = "client";
 
     /// <summary><see cref="Server"/> or <see cref="Client"/>.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The clipping norm S: the maximum Euclidean norm of a client's change; above 0.</summary>
+    /// <summary>The clipping norm S: the maximum Euclidean norm of a trainer's change; above 0.</summary>
     public double Clip { get; init; }
 
     /// <summary>The noise multiplier z; above 0. The noise has the deviation z S, and is added to the sum or to each update.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Settings for choosing the rows that a client learns from in a round.</summary>
+/// <summary>Settings for choosing the rows that a trainer learns from in a round.</summary>
 public sealed record SamplerSpec
 {
     /// <summary>The kind that chooses rows with a large loss, as many as fit an adaptive deadline.</summary>
@@ -20,7 +20,7 @@ public sealed record SamplerSpec
     /// <summary>dss, the step by which an adjustment changes the deadline's ratio; in [0, 1].</summary>
     public double DeadlineStep { get; init; } = 0.05;
 
-    /// <summary>p, the share of a client's chosen rows that come from those with a loss above the threshold; in [0, 1].</summary>
+    /// <summary>p, the share of a trainer's chosen rows that come from those with a loss above the threshold; in [0, 1].</summary>
     public double HardShare { get; init; } = 1;
 
     /// <summary>All settings in one line.</summary>

@@ -42,7 +42,7 @@ public sealed record SelectorSpec
     /// <summary>For <c>budget</c>: the bytes of parameters that a round may transfer, in both directions together; above 0.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>q of <c>poisson</c>: the probability with which each client takes part in a round; above 0, at most 1.</summary>
+    /// <summary>q of <c>poisson</c>: the probability with which each trainer takes part in a round; above 0, at most 1.</summary>
     public double Rate { get; init; }
 
     /// <summary>ε of Oort's first round, in [0, 1].</summary>
@@ -54,13 +54,13 @@ public sealed record SelectorSpec
     /// <summary>The lower limit of Oort's ε, in [0, 1].</summary>
     public double LeastExploration { get; init; } = 0.2;
 
-    /// <summary>c of Oort, in (0, 1]. Oort draws from the clients that have at least this share of the cut-off utility.</summary>
+    /// <summary>c of Oort, in (0, 1]. Oort draws from the trainers that have at least this share of the cut-off utility.</summary>
     public double CutOff { get; init; } = 0.95;
 
-    /// <summary>α of Oort: the strength of the penalty for a client that is slower than preferred; at least 0.</summary>
+    /// <summary>α of Oort: the strength of the penalty for a trainer that is slower than preferred; at least 0.</summary>
     public double StragglerPenalty { get; init; } = 2;
 
-    /// <summary>The initial T of Oort. A client whose round takes longer is penalized.</summary>
+    /// <summary>The initial T of Oort. A trainer whose round takes longer is penalized.</summary>
     public TimeSpan PreferredDuration { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>The time that Oort's pacer adds to T when utility falls.</summary>

@@ -48,7 +48,7 @@ internal sealed class ConfigChange
         if (root is null)
         {
             throw new TopologyException(
-                $"the configuration posted for {agent} is not a JSON "
+                $"the configuration published for {agent} is not a JSON "
                     + $"object{(problems.IsEmpty ? string.Empty : $" ({problems.All[0]})")}. Nothing was changed; "
                     + "--replace writes a new text"
             );

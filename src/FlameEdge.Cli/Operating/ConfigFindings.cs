@@ -26,7 +26,7 @@ internal static class ConfigFindings
             yield return new(
                 false,
                 $"configuration of {ShortList.Of(group)}",
-                $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: "
+                $"{(group.Key.Key == "*" ? "the published text" : group.Key.Key)} is refused: "
                     + $"{group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`",
                 ExitCode.BadJob
             );

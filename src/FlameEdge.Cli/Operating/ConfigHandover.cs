@@ -51,7 +51,7 @@ internal sealed class ConfigHandover(OperatorSession session, RetiredTexts retir
             // A gateway must not choose what an operator signs.
             Warn(
                 $"{agent} uses a configuration that this broker no longer has, so it is neither copied nor kept. "
-                    + "The text is config.json in the agent's state folder; `flame-edge fleet config --from FILE` posts it"
+                    + "The text is config.json in the agent's state folder; `flame-edge fleet config --from FILE` publishes it"
             );
             return posted[0];
         }
@@ -110,7 +110,7 @@ internal sealed class ConfigHandover(OperatorSession session, RetiredTexts retir
 
         if (text is { IsLost: false, Json.IsEmpty: true })
         {
-            streams.Output.WriteLine($"no configuration is posted for {text.Agent}, so none is copied");
+            streams.Output.WriteLine($"no configuration is published for {text.Agent}, so none is copied");
         }
         else if (HasOwn(heir))
         {
@@ -142,7 +142,7 @@ internal sealed class ConfigHandover(OperatorSession session, RetiredTexts retir
 
         var why = answer is null ? $"has not confirmed within {timeout.TotalSeconds:0.#} s that it keeps it" : "does not keep it";
         Warn(
-            $"{agent} had a configuration, and controller '{session.Controller}' {why}. To post it again, save the next line as FILE, "
+            $"{agent} had a configuration, and controller '{session.Controller}' {why}. To publish it again, save the next line as FILE, "
                 + $"and run `flame-edge fleet config {agent} --from FILE`"
         );
         streams.Error.WriteLine($"{{\"{agent}\":{Encoding.UTF8.GetString(text.Json.Span)}}}");
@@ -155,23 +155,23 @@ internal sealed class ConfigHandover(OperatorSession session, RetiredTexts retir
         var text = (await ConfigTexts.ReadNamedAsync(session, [agent], cancellationToken))[0];
         if (text.Json.IsEmpty && answer is { Message: null })
         {
-            streams.Output.WriteLine($"no configuration is posted for {agent}, and {retired.WhyNone}");
+            streams.Output.WriteLine($"no configuration is published for {agent}, and {retired.WhyNone}");
         }
         else if (text.Json.IsEmpty)
         {
-            var why = answer is null ? retired.WhyNone : $"controller '{session.Controller}' has not posted it yet; its log has the reason";
-            Warn($"no configuration is posted for {agent}: {why}");
+            var why = answer is null ? retired.WhyNone : $"controller '{session.Controller}' has not published it yet; see its log";
+            Warn($"no configuration is published for {agent}: {why}");
         }
         else if (session.Senders.RequireSigned && text.Signature?.Signer is null)
         {
             Warn(
-                $"the configuration of {agent} is posted without a signature that is valid today, so an agent with a new disk refuses it. "
+                $"the configuration of {agent} is published without a currently valid signature, so an agent with a new disk refuses it. "
                     + $"Check it with `flame-edge fleet config {agent}`, then sign it with {Like(agent, agent)}"
             );
         }
         else
         {
-            streams.Output.WriteLine($"the configuration of {agent} is posted");
+            streams.Output.WriteLine($"the configuration of {agent} is published");
         }
     }
 

@@ -32,7 +32,7 @@ internal static class ConfigPosting
         {
             throw new TopologyException(
                 $"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, "
-                    + "which no agent reads; nothing was posted"
+                    + "which no agent reads; nothing was published"
             );
         }
 
@@ -62,16 +62,16 @@ internal static class ConfigPosting
         {
             if (!isAnnounced)
             {
-                output.WriteLine($"{agent}: posted; it is offline, has not announced itself, and reads the text when it starts");
+                output.WriteLine($"{agent}: published; it is offline, has not announced itself, and reads the text when it starts");
             }
             else if (!present.ContainsKey(agent))
             {
-                output.WriteLine($"{agent}: posted; it is offline and reads the text when it is back");
+                output.WriteLine($"{agent}: published; it is offline and reads the text when it is back");
             }
             else if (answers?.GetValueOrDefault(agent) is not { } report)
             {
                 output.WriteLine(
-                    $"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; "
+                    $"{agent}: published, but it has not answered within {patience.TotalSeconds:0.#} s; "
                         + $"`flame-edge fleet show {agent}` shows which configuration it uses"
                 );
                 if (code == ExitCode.Ok)

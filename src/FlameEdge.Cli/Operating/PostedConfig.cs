@@ -48,8 +48,8 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
     public ReadOnlyMemory<byte> RequireWhole() =>
         IsLost
             ? throw new TopologyException(
-                $"{Agent} uses a configuration that this broker no longer has, and has not sent it; nothing was posted. "
-                    + "The text is config.json in the agent's state folder. Post it with --from FILE, or write a new one with --replace"
+                $"{Agent} uses a configuration that this broker no longer has, and has not sent it; nothing was published. "
+                    + "The text is config.json in the agent's state folder. Publish it with --from FILE, or write a new one with --replace"
             )
             : Json;
 
@@ -60,6 +60,6 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
         var problems = new SpecProblems();
         return JsonSpecReader.Read(Json.Span, "config", problems) is SpecMapping
             ? Json
-            : throw new TopologyException($"the configuration posted for {Agent} is not a JSON object; --replace writes a new text");
+            : throw new TopologyException($"the configuration published for {Agent} is not a JSON object; --replace writes a new text");
     }
 }

@@ -68,7 +68,7 @@ internal static class PostedItems
     {
         if (fault is not null)
         {
-            throw new TopologyException($"{prefix}{fault}. Nothing was posted");
+            throw new TopologyException($"{prefix}{fault}. Nothing was published");
         }
     }
 }

@@ -34,7 +34,7 @@ internal static class ClassTable
         else if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
             var verb = untested.Count == 1 ? "was" : "were";
-            output.WriteLine($"{ShortList.Of(untested, MaxColumns)} {verb} not tested: no test row has such a label.");
+            output.WriteLine($"{ShortList.Of(untested, MaxColumns)} {verb} not tested: no scored row has such a label.");
         }
     }
 

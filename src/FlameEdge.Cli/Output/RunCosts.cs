@@ -48,7 +48,7 @@ internal static class RunCosts
 
         foreach (var (name, _) in runs.Where(static run => run.Result.Rounds.Any(static round => round is { Round: > 0, Traffic: null })))
         {
-            output.WriteLine($"{name} is of an older version: it has only the top aggregator's bytes, and a model for all counts once");
+            output.WriteLine($"{name} is of an older release: it has only the top aggregator's bytes, and a model for all counts once");
         }
 
         foreach (var (name, result) in runs)

@@ -99,7 +99,7 @@ internal static class SiteResults
 
         foreach (var site in sites.Where(static site => site.Summary.Lacks.Count > 0))
         {
-            yield return $"{NameOf(site.Worker.Value, plan)} cannot recognize {Some(site.Summary.Lacks)}: it has no such rows and no help.";
+            yield return $"{NameOf(site.Worker.Value, plan)} cannot recognise {Some(site.Summary.Lacks)}: it has no such rows and no help.";
         }
     }
 

@@ -58,7 +58,7 @@ Section: net
 Priority: optional
 Description: alarms and learning for sensors that publish over MQTT
  FlameEdge finds the sensors at a broker, learns what is usual, raises alarms
- and serves a page. "flame-edge service install" keeps it running.
+ and serves a dashboard. "flame-edge service install" keeps it running.
 CONTROL
   dpkg-deb --root-owner-group -Zxz -z2 --build "$root" "$name.deb" >/dev/null
   echo "$name.deb"

@@ -93,7 +93,7 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
         if (isOlder && found.Described.Any(static one => !one.Keys.IsEmpty))
         {
             notes.Add(
-                "An older version has made these settings. Start with --again to add the names, units and rules that senders declare."
+                "An older release has made these settings. Start with --again to add the names, units and rules that senders declare."
             );
         }
 

@@ -154,7 +154,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             allow_anonymous false
             acl_file acl
 
-            # Models travel in chunks of 256 KiB, which wait here for slow devices.
+            # Models travel in chunks of 256 KiB, which wait here for slow gateways.
             max_packet_size 1048576
             max_queued_messages 1000000
             max_queued_bytes 268435456

@@ -28,7 +28,7 @@ internal sealed class ServiceReport(ServiceMachine machine, TextWriter output, T
         if (!machine.IsRoot)
         {
             await output.WriteLineAsync(
-                "Write sudo before this command to see the page's address, the broker and the devices.",
+                "Write sudo before this command to see the dashboard's address, the broker and the devices.",
                 CancellationToken.None
             );
             return ExitCode.Ok;

@@ -133,7 +133,7 @@ internal static class FleetConfigVerb
             var retired = await RetiredTexts.OpenAsync(session, cancellationToken);
             text = await retired.FindAsync(text, cancellationToken)
                 ?? throw new TopologyException(
-                    $"--like {name}: no configuration is posted for it, and {retired.WhyNone}; nothing was posted. "
+                    $"--like {name}: no configuration is published for it, and {retired.WhyNone}; nothing was published. "
                         + "A gateway's own agent.json is not copied"
                 );
         }
@@ -187,7 +187,7 @@ internal static class FleetConfigVerb
 
         foreach (var text in texts)
         {
-            output.WriteLine($"{text.Agent}: {(text.Json.IsEmpty ? "nothing is posted" : Encoding.UTF8.GetString(text.Json.Span))}");
+            output.WriteLine($"{text.Agent}: {(text.Json.IsEmpty ? "nothing is published" : Encoding.UTF8.GetString(text.Json.Span))}");
         }
     }
 }

@@ -75,7 +75,7 @@ internal static class FleetVerbs
 
     private static Command Watch()
     {
-        var verb = new Command("watch", "Show all agents and keep the list up to date until you press Ctrl-C.");
+        var verb = new Command("watch", "Show all agents and keep the list up to date until you press Ctrl+C.");
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(
             async (parsed, cancellationToken) =>

@@ -113,7 +113,7 @@ internal static class SensorSimulateVerb
     private static Option<double?> DurationOption() =>
         new("--for")
         {
-            Description = "seconds from the first message until the command ends, in real time; by default it runs until you press Ctrl-C",
+            Description = "seconds from the first message until the command ends, in real time; by default it runs until you press Ctrl+C",
             HelpName = "S",
             CustomParser = argument => RunOptionChecks.Number(0.001, MaxSeconds)(argument),
         };

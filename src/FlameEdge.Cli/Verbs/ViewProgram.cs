@@ -70,7 +70,7 @@ internal static class ViewProgram
         if (!File.Exists(program))
         {
             throw new TopologyException(
-                "this flame-edge has no page, because it is part of another program; install the .NET tool: "
+                "this flame-edge has no dashboard, because it is part of another program; install the .NET tool: "
                     + "dotnet tool install --global FlameEdge.Tool"
             );
         }
@@ -119,7 +119,7 @@ internal static class ViewProgram
         return Directory.Exists(frameworks) && Directory.EnumerateDirectories(frameworks, $"{Environment.Version.Major}.*").Any()
             ? Path.Combine(shared, "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet")
             : throw new TopologyException(
-                $"the page needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; "
+                $"the dashboard needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; "
                     + "install it from https://dotnet.microsoft.com/download, "
                     + $"or with a package such as aspnetcore-runtime-{Environment.Version.Major}.0"
             );

@@ -42,7 +42,7 @@ internal sealed class DeviceNews
 
         if (device.Question is { Value: var question } && question.Id != before?.Question?.Value.Id)
         {
-            lines.Add($"{name}: {question.Text ?? $"it may have shown {question.Guess}"}. What is it? Answer on the page.");
+            lines.Add($"{name}: {question.Text ?? $"it may have shown {question.Guess}"}. What is it? Answer on the dashboard.");
         }
 
         if (isKnown && device.State?.Value.Answer is { } answer && answer != before?.State?.Value.Answer)

@@ -89,7 +89,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         var next = GatewayName.Draw(GatewayName.Machine);
         DurableFile.TryDelete(request.Folder.PageSecret);
         file.SetName(next);
-        screen.Warn($"another running gateway has the name {_name.Text}, so this one is {next.Text} from here on. Its page has a new key");
+        screen.Warn($"another running gateway has the name {_name.Text}, so this one becomes {next.Text}. Its dashboard has a new key");
         return next;
     }
 

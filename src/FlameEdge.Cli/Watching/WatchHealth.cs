@@ -25,7 +25,7 @@ internal sealed record WatchHealth(string Line, int Code, string? Page)
         return status switch
         {
             (var line, { } page) => new(line, ExitCode.Ok, page),
-            not null => new("the page does not run", ExitCode.TimedOut, null),
+            not null => new("the dashboard does not run", ExitCode.TimedOut, null),
             _ => new($"watch does not run here, or hangs{(fault is null ? null : $"; {fault}")}", ExitCode.TimedOut, null),
         };
     }

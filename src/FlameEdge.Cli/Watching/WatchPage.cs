@@ -32,7 +32,7 @@ internal static class WatchPage
             status?.ShowPage(null);
             pause = TimeProvider.System.GetElapsedTime(began) > s_longestPause ? s_firstPause : pause;
             await Task.Delay(mayWork ? pause : Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
-            screen.Warn("the page has ended, and starts again");
+            screen.Warn("the dashboard has ended, and starts again");
         }
 
         string? Shown(string line)
@@ -80,7 +80,7 @@ internal static class WatchPage
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
-            screen.Warn($"the agent runs without a page: {error.Message}");
+            screen.Warn($"the agent runs without a dashboard: {error.Message}");
             return error is not TopologyException;
         }
     }

@@ -123,7 +123,7 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
         [
             summary.Score switch
             {
-                null => "has no test rows for a score",
+                null => "has no rows to score its model",
                 { On: FinalScore.Training } score => $"{score.Line()}; for a score on new rows, write holdOut: 20% in the dataset",
                 var score => score.Line(),
             },

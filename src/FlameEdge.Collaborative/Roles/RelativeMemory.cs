@@ -36,8 +36,8 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
         if (entry.Format > Format)
         {
             throw new StateException(
-                $"the relative specialists of {owner} were stored by a later version of FlameEdge (format {entry.Format}, "
-                    + $"this one reads {Format}). Use that version, or start in another folder to learn from the beginning"
+                $"the relative specialists of {owner} were stored by a later release of FlameEdge (format {entry.Format}, "
+                    + $"this one reads {Format}). Use that release, or start in another folder to learn from the beginning"
             );
         }
 

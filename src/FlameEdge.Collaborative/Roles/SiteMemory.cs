@@ -37,9 +37,9 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         if (entry?.Format > Format)
         {
             throw new StateException(
-                $"the stored state of {owner} was written by a later version of FlameEdge "
+                $"the stored state of {owner} was written by a later release of FlameEdge "
                     + $"(format {entry.Format}, this one reads {Format}). "
-                    + "Use that version, or start in another folder to learn from the beginning"
+                    + "Use that release, or start in another folder to learn from the beginning"
             );
         }
 

@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>
-/// The description of an agent: its version, hardware, limits and data. The agent posts it at each start and at each change.
+/// The description of an agent: its version, hardware, limits and data. The agent publishes it at each start and at each change.
 /// </summary>
 public sealed record AgentBirth
 {

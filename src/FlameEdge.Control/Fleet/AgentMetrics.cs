@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>The metrics of an agent. It posts them every 10 s, or more often if a job has a short <c>fleet.lease</c>.</summary>
+/// <summary>The metrics of an agent. It publishes them every 10 s, or more often if a job has a short <c>fleet.lease</c>.</summary>
 internal sealed record AgentMetrics
 {
     /// <summary>Name of the agent.</summary>

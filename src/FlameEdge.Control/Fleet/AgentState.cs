@@ -4,7 +4,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>The condition of an agent and its work. The agent posts it at each change.</summary>
+/// <summary>The condition of an agent and its work. The agent publishes it at each change.</summary>
 public sealed record AgentState
 {
     /// <summary>Name of the agent.</summary>
@@ -35,7 +35,7 @@ public sealed record AgentState
     /// <summary>Number of workers by phase, if not all are listed.</summary>
     public IReadOnlyDictionary<string, int>? WorkCount { get; init; }
 
-    /// <summary>The configuration that was posted for it.</summary>
+    /// <summary>The configuration that was published for it.</summary>
     public ConfigReport? Config { get; init; }
 
     /// <summary>Bytes that the agent has sent and received since midnight.</summary>
@@ -78,7 +78,7 @@ public enum AgentCondition
     [JsonStringEnumMemberName("disconnected")]
     Disconnected,
 
-    /// <summary>The agent's connection broke. The broker posts this in the agent's place, with incarnation 0.</summary>
+    /// <summary>The agent's connection broke. The broker publishes this in the agent's place, with incarnation 0.</summary>
     [JsonStringEnumMemberName("lost")]
     Lost,
 
@@ -154,14 +154,14 @@ public enum WorkPhase
     Refused,
 }
 
-/// <summary>The configuration that was posted for an agent.</summary>
-/// <param name="Hash">First 16 hexadecimal digits of the SHA-256 of the posted text; empty if there is none.</param>
+/// <summary>The configuration that was published for an agent.</summary>
+/// <param name="Hash">First 16 hexadecimal digits of the SHA-256 of the published text; empty if there is none.</param>
 /// <param name="Refused">Keys that the agent did not apply.</param>
 /// <param name="NeedsRestart">Keys that take effect at the next start.</param>
 public sealed record ConfigReport(string Hash, IReadOnlyList<RefusedKey> Refused, IReadOnlyList<string> NeedsRestart)
 {
     /// <summary>
-    /// Items that the posted configuration has removed, such as <c>monitors.presses</c>; at most 32. Missing if there are none.
+    /// Items that the published configuration has removed, such as <c>monitors.presses</c>; at most 32. Missing if there are none.
     /// </summary>
     public IReadOnlyList<string>? Removed { get; init; }
 

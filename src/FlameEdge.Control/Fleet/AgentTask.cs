@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>All work of an agent. Its controller posts it at each change.</summary>
+/// <summary>All work of an agent. Its controller publishes it at each change.</summary>
 internal sealed record AgentTask
 {
     /// <summary>Epoch of the controller. Agents obey the highest one.</summary>

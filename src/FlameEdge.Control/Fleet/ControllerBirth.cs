@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>The description of a controller. The controller posts it before any other message.</summary>
+/// <summary>The description of a controller. The controller publishes it before any other message.</summary>
 internal sealed record ControllerBirth
 {
     /// <summary>Name of the controller.</summary>

@@ -53,7 +53,7 @@ internal static class Fitness
             .. needs.Labels.Select(label =>
                 agent.Labels.GetValueOrDefault(label.Key) == label.Value
                     ? null
-                    : $"label {label.Key}: needs {label.Value}, is {agent.Labels.GetValueOrDefault(label.Key) ?? "not set"}"
+                    : $"tag {label.Key}: needs {label.Value}, is {agent.Labels.GetValueOrDefault(label.Key) ?? "not set"}"
             ),
         ];
         return [.. found.OfType<string>()];

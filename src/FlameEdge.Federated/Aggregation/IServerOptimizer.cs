@@ -12,7 +12,7 @@ public interface IServerOptimizer
     /// <summary>The vectors that a checkpoint stores; empty for none.</summary>
     IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>The values that are sent to the clients with the model, such as SCAFFOLD's control variate; empty for none.</summary>
+    /// <summary>The values that are sent to the trainers with the model, such as SCAFFOLD's control variate; empty for none.</summary>
     ReadOnlyMemory<float> Shared { get; }
 
     /// <summary>Updates <paramref name="model"/> in place to the next model.</summary>

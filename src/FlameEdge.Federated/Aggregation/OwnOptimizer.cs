@@ -29,7 +29,7 @@ internal sealed class OwnOptimizer : IServerOptimizer
 
         if (!_optimizer.Shared.IsEmpty)
         {
-            throw kind.Failed("has values in Shared, which only built-in optimizers can send to the clients");
+            throw kind.Failed("has values in Shared, which only built-in optimizers can send to the trainers");
         }
     }
 

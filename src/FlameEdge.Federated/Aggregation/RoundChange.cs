@@ -6,7 +6,7 @@ public readonly ref struct RoundChange
     /// <summary>Creates the value from the mean of a round's changes, which has the model's length.</summary>
     public RoundChange(ReadOnlySpan<float> mean) => Mean = mean;
 
-    /// <summary>Mean of the clients' changes (trained − received), weighted as the optimizer asks.</summary>
+    /// <summary>Mean of the trainers' changes (trained − received), weighted as the optimizer asks.</summary>
     public ReadOnlySpan<float> Mean { get; init; }
 
     /// <summary>
@@ -20,7 +20,7 @@ public readonly ref struct RoundChange
     /// <summary>Mean of the updates' work ‖a‖₁ with the same weights, for FedNova: its τ_eff.</summary>
     public double MeanWork { get; init; } = 1;
 
-    /// <summary>Share of all clients of the job that were counted: |S| / N, in (0, 1].</summary>
+    /// <summary>Share of all trainers of the job that were counted: |S| / N, in (0, 1].</summary>
     public double Participation { get; init; } = 1;
 
     /// <summary>The sum of the counted updates' weights, which are their row counts. Zero if it is not known.</summary>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>How much a client's update counts in a round's mean.</summary>
+/// <summary>How much a trainer's update counts in a round's mean.</summary>
 public enum UpdateWeighting
 {
     /// <summary>Each update is weighted by its number of samples.</summary>

@@ -425,7 +425,7 @@ internal sealed partial class DataAgreement(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Worker} reads its files by the rules of an older version, which began this run. "
+        Message = "{Worker} reads its files by the rules of an older release, which began this run. "
             + "Columns of yes and no are left out, and rows are not sorted. Start a new run to change that."
     )]
     private static partial void LogFormer(ILogger logger, string worker);

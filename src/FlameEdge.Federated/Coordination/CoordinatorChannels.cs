@@ -119,7 +119,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
             ? _context.Channels[only.Name]
             : throw new TopologyException(
                 $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, "
-                    + "the aggregators in the middle and the trainers; "
+                    + "the middle aggregators and the trainers; "
                     + $"it has {found.Length} to the {(tier == Tier.Top ? "top aggregator" : tier == Tier.Middle ? "middle aggregators" : "trainers")}"
             );
 

@@ -41,7 +41,7 @@ internal sealed class ModelWriter(UpdateCodec codec)
         catch (PayloadException error)
         {
             throw new JobFailedException(
-                $"the model cannot be sent to the clients in codec {codec.Name}: {error.Message}. Choose bfloat16 or float32 for this channel."
+                $"the model cannot be sent down in codec {codec.Name}: {error.Message}. Choose bfloat16 or float32 for this channel."
             );
         }
     }

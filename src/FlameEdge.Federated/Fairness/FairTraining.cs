@@ -50,7 +50,7 @@ internal sealed class FairTraining : IDisposable
         _data = data;
         _pass = (trainer as IGradientSource)?.OpenPass([])
             ?? throw new TopologyException(
-                "optimizer: fedgft adds to the loss of single rows, which the engine cannot do; set training.runtime to onnx or torch"
+                "optimizer: fedgft adds to the loss of single rows, which the runtime cannot do; set training.runtime to onnx or torch"
             );
         _order = new BatchOrder(data.Count, training.BatchSize);
         _isPositive = [.. data.Labels.ToArray().Select(label => label == spec.Positive)];

@@ -116,7 +116,7 @@ internal static class DataDoubts
     private static string? OfRecordings(DataDescription description, List<ScoredRows> scored) =>
         scored.Exists(static rows => rows.AreCut) ? FileDoubts.Recognized("give at least two files of each class at each site")
         : description is { Format: SampleFormats.Sound, SampleRules: SampleRules.Former } && scored.Count > 0
-            ? FileDoubts.Recognized("an older version has begun this run; start a new run")
+            ? FileDoubts.Recognized("an older release has begun this run; start a new run")
         : FileDoubts.Few(scored.Sum(static rows => (long)rows.Recordings));
 
     private static string? OfCopies(List<ScoredRows> scored)

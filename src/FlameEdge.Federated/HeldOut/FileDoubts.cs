@@ -8,7 +8,7 @@ internal static class FileDoubts
 
     /// <summary>The doubt for scored rows from files that are also learned from.</summary>
     public static string Recognized(string remedy) =>
-        $"each file has one class and is also learned from, so the model may only recognize the files: {remedy}";
+        $"each file has one class and is also learned from, so the model may only recognise the files: {remedy}";
 
     /// <summary>The doubt for this many whole files; null for none, and for enough.</summary>
     public static string? Few(long files) =>

@@ -55,7 +55,7 @@ internal sealed class MaskedRing
         {
             throw new ArgumentException(
                 $"a value is not finite or beyond ±{limit:G4}, "
-                    + $"the largest that {clients} clients can add with {FractionBits} fraction bits; clip it, or use fewer bits",
+                    + $"the largest that {clients} workers can add with {FractionBits} fraction bits; clip it, or use fewer bits",
                 nameof(values)
             );
         }

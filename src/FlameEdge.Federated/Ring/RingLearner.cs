@@ -192,7 +192,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
             // The optimizer's step cannot be undone, so the member must restart from its checkpoint.
             throw new ModelMismatchException(
                 $"{_context.Worker.Id} and {outcome.Attempt.Coordinator} computed different models in round {outcome.Round}: "
-                    + "run the same version on the same kind of processor in the whole ring"
+                    + "run the same release on the same kind of processor in the whole ring"
             );
         }
 

@@ -38,7 +38,7 @@ internal sealed class SamplerPace : IRoundPace
         return context.Job.Sampler is not { } spec || !lower.IsDataConsumer ? null
             : context.Replay is null ? new(context, FedBalancerSettings.Of(spec, context.Job.TrainingOf(lower.Name)))
             : throw new TopologyException(
-                "a job with a sampler cannot be replayed, because each client's speed decided which rows it learned from"
+                "a job with a sampler cannot be replayed, because each trainer's speed decided which rows it learned from"
             );
     }
 

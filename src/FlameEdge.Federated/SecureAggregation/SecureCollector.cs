@@ -54,7 +54,7 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
         if (cohort.Count > byte.MaxValue)
         {
             throw new TopologyException(
-                $"{Self} has {cohort.Count} clients, but a secure sum allows at most {byte.MaxValue}: put them into groups below aggregators in the middle"
+                $"{Self} has {cohort.Count} workers, but a secure sum allows at most {byte.MaxValue}: group them below middle aggregators"
             );
         }
 

@@ -39,7 +39,7 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
             ? $"the score is that of round {best}. From round {first} on, the trees also learned from the held-out rows. "
                 + "To keep these rows out, set rounds.withHeldOut to 0"
         : IsOver || best < rounds.Count
-            ? $"{(IsOver ? $"no gain in {_state?.Waited} rounds. " : "")}The held-back rows chose the model of round {best}, "
+            ? $"{(IsOver ? $"no gain in {_state?.Waited} rounds. " : "")}The held-out rows chose the model of round {best}, "
                 + "so new rows may score a little worse"
         : null;
 

@@ -27,7 +27,7 @@ internal sealed class ClientStep : TrainerPart
         if (_added is not null && trainer is not IGradientCorrection)
         {
             throw new TopologyException(
-                $"optimizer: {optimizer.Kind} adds to gradients, which this engine cannot, because its trainer is no "
+                $"optimizer: {optimizer.Kind} adds to gradients, which this runtime cannot, because its trainer is no "
                     + $"{nameof(IGradientCorrection)}; use fedavg or fedprox, or set training.runtime to onnx or torch"
             );
         }

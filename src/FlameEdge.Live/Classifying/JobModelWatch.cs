@@ -61,7 +61,7 @@ internal sealed class JobModelWatch(
                 Refused = Refusal ?? description.Refused ?? (OfferedButRefused(_memory) is { } verdict ? TextOf(verdict) : null),
                 Waiting =
                     _memory.Current is not null || name.Version is not null || Refusal is not null ? null
-                    : _takenBack is { } left ? $"{NameOf(left)} was taken back, and no other model of '{name}' is ready here yet"
+                    : _takenBack is { } left ? $"{NameOf(left)} was withdrawn, and no other model of '{name}' is ready here yet"
                     : $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here",
                 Previous = _memory.Previous is { } previous ? NameOf(previous) : null,
                 Trial = _memory.Trial is { } trial ? Describe(trial) : null,

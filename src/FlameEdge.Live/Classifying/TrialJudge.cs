@@ -53,7 +53,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         {
             if (one.Any(static answer => answer.Old == answer.Class) && !one.Any(static answer => answer.New == answer.Class))
             {
-                return $"it no longer recognizes '{one.Key}'";
+                return $"it no longer recognises '{one.Key}'";
             }
         }
 
@@ -69,7 +69,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
             var found = one.Count(static answer => answer.New == answer.Class);
             if (IsTooFew(found, former))
             {
-                return $"it recognizes {found} of {one.Count()} windows that people have labelled '{one.Key}', "
+                return $"it recognises {found} of {one.Count()} windows that people have labelled '{one.Key}', "
                     + $"and the current model {former}";
             }
         }

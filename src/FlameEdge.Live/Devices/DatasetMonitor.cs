@@ -138,7 +138,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
             if (_devices.All.Where(static device => device.HasLostChecks).Select(static device => device.Shown).ToList() is [_, ..] lost)
             {
                 Lines.TryAdd(
-                    $"the stored checks of {AlarmWords.Some(lost)} in '{_terms.Dataset}' are damaged, or of a newer version. "
+                    $"the stored checks of {AlarmWords.Some(lost)} in '{_terms.Dataset}' are damaged, or of a newer release. "
                         + "All checks but 'range' learn again from the start; check the disk"
                 );
             }

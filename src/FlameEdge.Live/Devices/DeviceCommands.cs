@@ -15,7 +15,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, MonitorRules terms)
 {
     /// <summary>Clients stop asking when they receive this reason.</summary>
-    public const string HistoryIsOff = "the device's policy does not allow 'history'; only its owner can change that";
+    public const string HistoryIsOff = "the gateway's policy does not allow 'history'; only its owner can change that";
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =

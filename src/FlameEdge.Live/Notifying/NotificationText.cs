@@ -34,7 +34,7 @@ internal static class NotificationText
             message is { LongestMissed: { } missed, State: not Notification.Missed }
                 ? $"One lasted {TimeWords.Of(missed.Lasted)}: {Brief(missed.Alarm.TextOf(message.Source.Name).Timeless)}"
                 : null,
-            message.State == Notification.Question ? "Answer on the page, or in 'flame-edge live'." : null,
+            message.State == Notification.Question ? "Answer on the dashboard, or in 'flame-edge live'." : null,
         ];
         return $"{HeadOf(message)}\n{string.Join(' ', notes.OfType<string>())}".TrimEnd();
     }
@@ -80,7 +80,7 @@ internal static class NotificationText
         string?[] notes =
         [
             summary.Lines.Count == 0
-                ? "This receiver has refused the details. See the page, or 'flame-edge live'."
+                ? "This receiver has refused the details. See the dashboard, or 'flame-edge live'."
                 : Counted(summary.Messages - summary.Lines.Count, "more is not listed.", "more are not listed."),
             now - message.Time >= s_lateAfter ? $"The first was {TimeWords.Of(now - message.Time)} ago." : null,
             Counted(summary.AlarmsOn, "alarm is on now.", "alarms are on now.") ?? "No alarm is on now.",

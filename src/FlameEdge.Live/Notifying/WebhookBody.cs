@@ -16,7 +16,7 @@ internal static class WebhookBody
     public const string Discord = "discord";
     public const string Gotify = "gotify";
 
-    private const string LinkTitle = "Open the page";
+    private const string LinkTitle = "Open the dashboard";
 
     // Their limits, less the mark that shows a cut.
     private const int LongestAtSlack = 3000 - 1;

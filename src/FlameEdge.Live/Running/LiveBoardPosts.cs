@@ -21,7 +21,7 @@ internal static class LiveBoardPosts
         }
         catch (ChannelException exception)
         {
-            host.Tell($"the monitor of '{topic.Dataset}' cannot post on {host.Board.TextOf(topic)}: {exception.Message}");
+            host.Tell($"the monitor of '{topic.Dataset}' cannot publish on {host.Board.TextOf(topic)}: {exception.Message}");
         }
     }
 

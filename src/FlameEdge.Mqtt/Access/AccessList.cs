@@ -38,7 +38,8 @@ public sealed record AccessList(IReadOnlyList<UserAccess> Users)
         catch (Exception exception) when (exception is JsonException or IOException or UnauthorizedAccessException)
         {
             throw new StateException(
-                $"the access list {file} cannot be read: {exception.Message.TrimEnd('.')}; write one with 'flame-edge topology acl --broker-type embedded'",
+                $"the rights file {file} cannot be read: {exception.Message.TrimEnd('.')}; "
+                    + "write one with 'flame-edge topology acl --broker-type embedded'",
                 exception
             );
         }

@@ -84,7 +84,7 @@ internal static class RetiredUser
         }
         catch (JsonException exception)
         {
-            throw new TopologyException($"the rights file is not an access list: {exception.Message}", exception);
+            throw new TopologyException($"the rights file is not one of the embedded broker: {exception.Message}", exception);
         }
     }
 }

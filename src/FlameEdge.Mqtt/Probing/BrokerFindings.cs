@@ -46,7 +46,7 @@ internal sealed record BrokerFindings
     /// <summary><c>true</c> if a client that reconnects receives the messages that were sent while it was offline.</summary>
     public required bool ResumesSessions { get; init; }
 
-    /// <summary><c>true</c> if the broker posts a client's last will when its connection breaks.</summary>
+    /// <summary><c>true</c> if the broker publishes a client's last will when its connection breaks.</summary>
     public required bool SpeaksWills { get; init; }
 
     /// <summary><c>true</c> if the broker delays a last will by the time that the client requests.</summary>

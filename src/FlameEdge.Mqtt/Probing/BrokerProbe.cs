@@ -130,7 +130,7 @@ internal sealed class BrokerProbe
 
         throw new ChannelException(
             $"the broker at {_options.Host}:{_options.Port} does not let '{_clients.Name}' write and read {_clients.Root}/#: "
-                + "probe as an operator of its access list (--name); 'flame-edge topology acl' gives operators this right",
+                + "probe as an operator (--name); 'flame-edge topology acl' gives operators this right",
             refusal
         )
         {

@@ -106,7 +106,7 @@ internal sealed class ExportedModel
     private string? Obstacle() =>
         Description switch
         {
-            { Shape: not null } => "it takes images. Learn from columns of numbers",
+            { Shape: not null } => "it takes pictures. Learn from columns of numbers",
             { Window.IsRaw: true } => "it takes raw samples. Learn it from the features of a window",
             { PredictsInput: true } or { Measured: [{ IsClass: true }, ..] } => "only 'predict: class' and 'predict: number' are exported",
             { Standardize: "local" } => "with 'standardize: local' it has no scale inside. Learn it with 'standardize: pooled'",

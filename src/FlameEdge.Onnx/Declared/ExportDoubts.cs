@@ -124,7 +124,7 @@ internal static class ExportDoubts
             spec?.HasFormerTensors == true
             && layers.Exists(static node => RecurrentRules.IsRecurrent(node) && RecurrentRules.Obstacle(node) is null);
         return $"{string.Join(", ", layers.Select(static node => $"{node.OpType} '{node.Name}'"))} cannot be trained"
-            + (isOlder ? " in a run that an older version began or controls" : "")
+            + (isOlder ? " in a run that an older release began" : "")
             + $" and {(layers.Count == 1 ? "keeps its" : "keep their")} stored weights; only the other layers learn";
     }
 

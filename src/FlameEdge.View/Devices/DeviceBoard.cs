@@ -70,7 +70,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
         }
         else
         {
-            LogOnce($"The page shows the first {MaxDevices} devices. There are more.");
+            LogOnce($"The dashboard shows the first {MaxDevices} devices. There are more.");
             return;
         }
 

@@ -77,7 +77,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
     {
         if (SignedCommand.Read(command).By is not null)
         {
-            throw new ArgumentException("A command cannot name its sender. The page adds the name of your login.", nameof(command));
+            throw new ArgumentException("A command cannot name its sender. The dashboard adds the name of your login.", nameof(command));
         }
 
         var others = ClassCommand.Read(command) is { Id: not null }

@@ -10,7 +10,7 @@ namespace FlameEdge.View.Fields;
 /// <param name="folder">The folder of <c>watch</c>; null if the page runs without its search.</param>
 internal sealed class FieldRequests(string? folder, PageRequests requests, TimeProvider time)
 {
-    private const string NoSearch = "This page has no search for sensors. Open the page of 'flame-edge watch' on the gateway.";
+    private const string NoSearch = "This dashboard has no search for sensors. Open the dashboard of 'flame-edge watch' on the gateway.";
 
     private readonly FieldExchange? _exchange = folder is [_, ..] ? new(folder, time) : null;
 

@@ -97,11 +97,11 @@ internal sealed class Admission(PageEntrance entrance, PageKey key, PageFiles fi
             : SendTextAsync(
                 context,
                 hasLogins ? "Log in first."
-                    : entrance.Password is not null ? "This page needs its password. The user name can be any."
+                    : entrance.Password is not null ? "This dashboard needs its password. The user name can be any."
                     : entrance.Proxy.IsForwarded(request)
-                        ? "Through a proxy, this page needs logins. Add them with 'flame-edge people add'."
-                    : entrance.HasKeyInAddress ? "Open the address that 'flame-edge view' has printed. It holds the key to this page."
-                    : "This page has no logins at present. Its owner can check them with 'flame-edge people list'."
+                        ? "Through a proxy, the dashboard needs logins. Add them with 'flame-edge people add'."
+                    : entrance.HasKeyInAddress ? "Open the address that watch or view has printed. It holds the dashboard's key."
+                    : "This dashboard has no logins at present. Its owner can check them with 'flame-edge people list'."
             );
     }
 }

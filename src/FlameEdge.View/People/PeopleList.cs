@@ -52,7 +52,7 @@ internal sealed class PeopleList
             if (error.Message != _problem)
             {
                 _problem = error.Message;
-                _log.WriteLine($"The page accepts no logins: {error.Message}");
+                _log.WriteLine($"The dashboard accepts no logins: {error.Message}");
             }
 
             return [];

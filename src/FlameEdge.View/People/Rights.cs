@@ -18,5 +18,5 @@ internal static class Rights
 
     /// <summary>Rejects an action of a person who may only view.</summary>
     public static Task RefuseAsync(HttpContext context) =>
-        Refusal.SendAsync(context, StatusCodes.Status403Forbidden, "Your login may view, but not act. The page's owner can change that.");
+        Refusal.SendAsync(context, StatusCodes.Status403Forbidden, "Your login may view, but not act. Ask the dashboard's owner.");
 }

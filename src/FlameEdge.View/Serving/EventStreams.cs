@@ -25,7 +25,7 @@ internal sealed class EventStreams(IHostApplicationLifetime lifetime)
             await Refusal.SendAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,
-                $"{MaxPages} pages are open already. Close one of them."
+                $"The dashboard is open in {MaxPages} tabs already. Close one of them."
             );
             return;
         }

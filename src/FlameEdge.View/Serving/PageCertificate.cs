@@ -58,7 +58,7 @@ internal sealed class PageCertificate
             }
             catch (CredentialsException error)
             {
-                _log.WriteLine($"The page keeps its former certificate: {error.Message}");
+                _log.WriteLine($"The dashboard keeps its former certificate: {error.Message}");
             }
         }
     }

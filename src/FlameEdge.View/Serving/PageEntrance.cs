@@ -44,9 +44,9 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
         if (!IPAddress.IsLoopback(endpoint.Address) && (!hasPasswords || files.CertificateFile is null))
         {
             throw new TopologyException(
-                $"other machines can reach --address {endpoint.Address}, so the page needs a password and TLS: "
+                $"other machines can reach --address {endpoint.Address}, so the dashboard needs a password and TLS: "
                     + "add --page-cert-file and --page-key-file, and either --page-password-file or logins with 'flame-edge people add'. "
-                    + "Or keep the page on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here"
+                    + "Or keep it on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here"
             );
         }
 

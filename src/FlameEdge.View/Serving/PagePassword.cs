@@ -24,7 +24,7 @@ internal sealed class PagePassword
         if (password.Length < Shortest)
         {
             throw new TopologyException(
-                $"the page's password has {password.Length} characters, but needs at least {Shortest}, because other machines can try it"
+                $"the dashboard's password has {password.Length} characters, but needs at least {Shortest}, because others can try it"
             );
         }
 

@@ -38,7 +38,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
 
     /// <summary>Rejects a request that lacks fields which the page always sends.</summary>
     public static Task RefuseAsync(HttpContext context) =>
-        Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "The request is not what the page sends. Reload the page.");
+        Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "The request is not what the dashboard sends. Reload the page.");
 
     /// <summary>Runs a request with a timeout.</summary>
     /// <param name="context">The page's request, which gets an error response on failure.</param>

@@ -30,7 +30,7 @@ internal static class PageSecret
                     return stored;
                 }
 
-                log.WriteLine($"{path} is damaged, so the page has a new key. Open the new address, and check the disk.");
+                log.WriteLine($"{path} is damaged, so the dashboard has a new key. Open the new address, and check the disk.");
             }
 
             Write(new(path), secret);
@@ -42,7 +42,7 @@ internal static class PageSecret
                 throw new TopologyException($"--new-page-key: {path} cannot be replaced: {error.Message} Delete the file.", error);
             }
 
-            log.WriteLine($"The page's key lasts only until the next start, because {path} cannot be used: {error.Message}");
+            log.WriteLine($"The dashboard's key lasts only until the next start, because {path} cannot be used: {error.Message}");
         }
 
         return secret;

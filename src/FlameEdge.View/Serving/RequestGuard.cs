@@ -42,13 +42,13 @@ internal sealed class RequestGuard(PageProxy proxy)
             return Refusal.SendAsync(
                 context,
                 StatusCodes.Status404NotFound,
-                "This page does not answer at this address. Behind a proxy, start it with --page-url and the proxy's https address."
+                "This dashboard does not answer at this address. Behind a proxy, start it with --page-url and the proxy's https address."
             );
         }
 
         return (HttpMethods.IsGet(request.Method) ? MayRead(request) : IsFromPage(request, origin))
             ? next(context)
-            : Refusal.SendAsync(context, StatusCodes.Status403Forbidden, "Only the page itself can do this. Open it again and try there.");
+            : Refusal.SendAsync(context, StatusCodes.Status403Forbidden, "Only the dashboard can do this. Open it again and try there.");
     }
 
     // Browsers send the cookies with a link from another site, so that a notification can open the page. Only the page is opened so.

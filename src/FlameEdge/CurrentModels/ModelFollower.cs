@@ -246,7 +246,7 @@ internal sealed partial class ModelFollower : IDisposable
     [LoggerMessage(Level = LogLevel.Information, Message = "There is no version of '{Job}' to take: {Why}. In use: {InUse}.")]
     private partial void LogNoVersion(string job, string why, string inUse);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The model {Version} was taken back, and {Why}. No version is in use.")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The model {Version} was withdrawn, and {Why}. No version is in use.")]
     private partial void LogTakenBack(string version, string why);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The job '{Job}' was deleted. Its model {Version} stays in use.")]

@@ -43,8 +43,8 @@ internal static class ChosenWorkers
         if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OpenLabel is not null) is { } open)
         {
             throw new TopologyException(
-                $"groupBy label '{open.OpenLabel}': dataset '{open.Id}' has no such label, and run has no agents that could give it one: "
-                    + "add it under the dataset's labels"
+                $"groupBy label '{open.OpenLabel}': dataset '{open.Id}' has no such tag, and run has no agents that could give it one: "
+                    + "add it under the dataset's 'labels'"
             );
         }
     }

@@ -39,7 +39,7 @@ internal sealed class ChildPipe(Stream pipe)
         var hello = await ReadAsync(ChildJson.Default.ChildHello, [], cancellationToken);
         if (hello.Protocol != ChildHello.Version)
         {
-            throw new PayloadException("its flameedge.py is of another version; remove the copy beside the script");
+            throw new PayloadException("its flameedge.py is of another release; remove the copy beside the script");
         }
 
         WeightTensor[] tensors =

@@ -120,7 +120,7 @@ public sealed class ChildLoopTests : IDisposable
         "link = socket.socket(socket.AF_UNIX); link.connect(pipe); link.sendall(b'nonsense' * 9); time.sleep(600)",
         "length of a header"
     )]
-    [InlineData("flameedge._PROTOCOL = 2; next(flameedge.rounds(w, 1))", "of another version")]
+    [InlineData("flameedge._PROTOCOL = 2; next(flameedge.rounds(w, 1))", "of another release")]
     public async Task A_child_that_sends_nonsense_gives_one_error(string script, string detail)
     {
         await using var loop = Loop(script);

@@ -184,13 +184,13 @@ public class RefusedJobTests
             {
                 "\"groupBy\": \"default\"",
                 "\"selector\": { \"kind\": §\"poisson\", \"rate\": 0.5 }",
-                "channel 'global': selector: poisson sometimes draws no client",
+                "channel 'global': selector: poisson may draw no trainer",
                 "use random"
             },
             {
                 "\"groupBy\": \"default\"",
                 "\"selector\": { \"kind\": §\"poisson\", \"rate\": 0.5 }",
-                "channel 'global': selector: poisson draws single clients",
+                "channel 'global': selector: poisson draws single trainers",
                 "straight to the top"
             },
             {
@@ -237,7 +237,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"optimizer\": { \"kind\": \"fedgft\", \"fair\": \"sp\", \"feature\": \"age\" }, \"sampler\": §\"fedbalancer\", \"job\":",
-                "optimizer: fedgft needs clients that train on the same rows in each round, which sampler: fedbalancer prevents",
+                "optimizer: fedgft needs trainers that train on the same rows in each round, which sampler: fedbalancer prevents",
                 "remove one of them"
             },
             { "\"job\":", "\"robust\": §\"krum\", \"job\":", "robust: krum needs attackers", "attackers: 1" },
@@ -270,7 +270,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }, \"optimizer\": §\"scaffold\", \"job\":",
-                "privacy: { kind: server } needs clients that send only their weighted change, which optimizer: scaffold prevents",
+                "privacy: { kind: server } needs trainers that send only their weighted change, which optimizer: scaffold prevents",
                 "remove one of them"
             },
             {
@@ -302,7 +302,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }, \"sampler\": §\"fedbalancer\", \"job\":",
-                "sampler: fedbalancer needs clients that report their losses, which privacy: { kind: server } prevents",
+                "sampler: fedbalancer needs trainers that report their losses, which privacy: { kind: server } prevents",
                 "remove one of them"
             },
             {
@@ -314,13 +314,13 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"optimizer\": \"scaffold\", \"sampler\": §\"fedbalancer\", \"job\":",
-                "optimizer: scaffold needs clients that train on the same rows in each round, which sampler: fedbalancer prevents",
+                "optimizer: scaffold needs trainers that train on the same rows in each round, which sampler: fedbalancer prevents",
                 "remove one of them"
             },
             {
                 "\"job\":",
                 "\"personal\": { \"kind\": \"ditto\", \"lambda\": 0.1 }, \"sampler\": §\"fedbalancer\", \"job\":",
-                "personal: ditto needs clients that train on the same rows in each round, which sampler: fedbalancer prevents",
+                "personal: ditto needs trainers that train on the same rows in each round, which sampler: fedbalancer prevents",
                 "remove one of them"
             },
             {

@@ -54,7 +54,7 @@ public sealed class CanoeCommandTests : IDisposable
         var run = await _runs.RunAsync(press, "--label", "state");
 
         Assert.Contains("only one site", run.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("cannot recognize", run.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("cannot recognise", run.Output, StringComparison.Ordinal);
         Assert.Matches(@"press +nothing", run.Output);
         Assert.Contains("may be chance", run.Output, StringComparison.Ordinal);
     }
@@ -70,7 +70,7 @@ public sealed class CanoeCommandTests : IDisposable
         Assert.Contains("worn from site_0", _runs.LoansOf(1));
         Assert.Equal("worn", await _runs.UsualAnswerAsync(1, "worn"));
         Assert.Contains("Help for leak will be weak or missing", run.Output, StringComparison.Ordinal);
-        Assert.Contains("press cannot recognize leak", run.Output, StringComparison.Ordinal);
+        Assert.Contains("press cannot recognise leak", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]

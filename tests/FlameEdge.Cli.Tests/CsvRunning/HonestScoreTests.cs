@@ -17,7 +17,7 @@ public sealed class HonestScoreTests : IDisposable
     {
         var run = await _files.LearnAsync([.. Runs(6), "--set", "datasets.files.ignore=[noise]"]);
 
-        Assert.Contains("2 whole files are held back for the score: run-4.csv, run-5.csv", run.Output, StringComparison.Ordinal);
+        Assert.Contains("2 whole files are held out for the score: run-4.csv, run-5.csv", run.Output, StringComparison.Ordinal);
         Assert.Equal((240, 120), (Result.Rounds[^1].Samples, Result.Rounds[^1].EvaluationRows));
         Assert.Contains("rests on only 2 files", Result.Reason, StringComparison.Ordinal);
     }
@@ -30,7 +30,7 @@ public sealed class HonestScoreTests : IDisposable
         await _files.LearnAsync([.. Runs(files), "--set", setting]);
 
         Assert.Equal(scored, Result.Rounds[^1].EvaluationRows);
-        Assert.Contains("may only recognize the files", Result.Reason, StringComparison.Ordinal);
+        Assert.Contains("may only recognise the files", Result.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class HonestScoreTests : IDisposable
     {
         var run = await _files.LearnAsync(Lives());
 
-        Assert.Contains("1 whole file is held back for the score: pump-1.csv", run.Output, StringComparison.Ordinal);
+        Assert.Contains("1 whole file is held out for the score: pump-1.csv", run.Output, StringComparison.Ordinal);
         Assert.Equal((60 + 80, 70), (Result.Rounds[^1].Samples, Result.Rounds[^1].EvaluationRows));
         Assert.Contains("rests on only 1 file and", Assert.Single(Result.Doubts ?? []), StringComparison.Ordinal);
     }

@@ -19,12 +19,12 @@ public sealed class ConfigHandoverTests(LiveFleet fleet) : IClassFixture<LiveFle
         Says("north", await fleet.AskAsync("fleet", "show", "new"));
 
         await fleet.UntilNothingStandsAsync("old");
-        Says("later: posted", await fleet.AskAsync("fleet", "config", "later", "--like", "old", "--set", "labels.line=two"));
+        Says("later: published", await fleet.AskAsync("fleet", "config", "later", "--like", "old", "--set", "labels.line=two"));
         Says("""later: {"labels":{"site":"north","line":"two"}}""", await fleet.AskAsync("fleet", "config", "later"));
     }
 
     [Theory]
-    [InlineData("no configuration is posted for it", "later", "--like", "nobody")]
+    [InlineData("no configuration is published for it", "later", "--like", "nobody")]
     [InlineData("no agent at this broker is named 'controller'", "controller", "--like", "edge-1")]
     [InlineData("give only one of them", "edge-1", "--like", "old", "--replace")]
     public async Task A_copy_without_a_source_or_a_gateway_is_refused(string why, params string[] words) =>
@@ -41,7 +41,7 @@ public sealed class ConfigHandoverTests(LiveFleet fleet) : IClassFixture<LiveFle
         // The tool finds the text at the controller, and checks the signature that it had.
         Says("press-2 gets the configuration", await signed.AskAsync("fleet", "replace", "press-1", "press-2"));
         Assert.Contains("\"signed\"", await signed.HearAsync("fleet/press-2/config", "north"), StringComparison.Ordinal);
-        Says("the configuration of press-1 is posted\n", await signed.AskAsync("fleet", "forget", "press-1", "--undo"));
+        Says("the configuration of press-1 is published\n", await signed.AskAsync("fleet", "forget", "press-1", "--undo"));
 
         var own = await signed.SignAsync("press-1", "fleet/press-1/config", """{"labels":{"site":"west"}}""");
         await signed.ForgeAsync("fleet/press-1/config", own, isRetained: true);

@@ -267,7 +267,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         await device.StopAsync();
         Assert.Contains(
-            "room-1: posted; it is offline",
+            "room-1: published; it is offline",
             (await fleet.AskAsync("fleet", "config", "room-1", "--remove", "labels.floor")).Output,
             StringComparison.Ordinal
         );
@@ -410,7 +410,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Equal(ExitCode.BadJob, odd.Code);
         Assert.Contains("BAD  configuration of odd-1: limits.workers is refused: ", odd.Output, StringComparison.Ordinal);
         Assert.Contains(
-            "BAD  configuration of odd-1: the posted text is refused: ",
+            "BAD  configuration of odd-1: the published text is refused: ",
             (await AskAsync("limits")).Output,
             StringComparison.Ordinal
         );

@@ -39,6 +39,6 @@ public sealed class HistoryPolicyTests(LiveFleet fleet) : IClassFixture<LiveFlee
         );
 
         Assert.Equal(ChannelFault.Refused, error.Fault);
-        Assert.Contains("the device's policy does not allow 'history'", error.Message, StringComparison.Ordinal);
+        Assert.Contains("the gateway's policy does not allow 'history'", error.Message, StringComparison.Ordinal);
     }
 }

@@ -145,6 +145,6 @@ public sealed class LearnVerbTests
 
         ClassTable.Write(output, ConfusionMatrix.Of([2, 0, 0, 0], ["ok", "bearing"]));
 
-        Assert.EndsWith("bearing was not tested: no test row has such a label.\n", output.ToString(), StringComparison.Ordinal);
+        Assert.EndsWith("bearing was not tested: no scored row has such a label.\n", output.ToString(), StringComparison.Ordinal);
     }
 }

@@ -37,7 +37,7 @@ public class ViewVerbTests
 
         Assert.Equal((ExitCode.BadJob, string.Empty), (code, output));
         Assert.StartsWith(
-            "other machines can reach --address 0.0.0.0, so the page needs a password and TLS",
+            "other machines can reach --address 0.0.0.0, so the dashboard needs a password and TLS",
             error,
             StringComparison.Ordinal
         );

@@ -32,7 +32,7 @@ public sealed class CompareCostTests : IDisposable
         var lines = await CompareAsync(Save("old", s_older));
 
         Assert.Contains("old 0.5000 - - 2 200 B 100 B 6.00 s", lines, StringComparer.Ordinal);
-        Assert.Contains(lines, static line => line.StartsWith("old is of an older version", StringComparison.Ordinal));
+        Assert.Contains(lines, static line => line.StartsWith("old is of an older release", StringComparison.Ordinal));
     }
 
     [Fact]

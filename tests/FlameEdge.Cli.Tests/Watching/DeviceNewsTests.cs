@@ -22,7 +22,7 @@ public sealed class DeviceNewsTests
         string[] lines = [.. steps.SelectMany(step => news.Of(Of(step)[0]))];
 
         Assert.Equal(
-            ["ALARM  p1: unusual for 30 s", "p1: the alarm is over", "p1: it may have shown leak. What is it? Answer on the page."],
+            ["ALARM  p1: unusual for 30 s", "p1: the alarm is over", "p1: it may have shown leak. What is it? Answer on the dashboard."],
             lines
         );
     }

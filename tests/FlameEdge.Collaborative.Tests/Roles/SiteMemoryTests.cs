@@ -13,7 +13,7 @@ public class SiteMemoryTests
     [Theory]
     [InlineData(
         """{"blob":"b","batches":3,"format":2}""",
-        "the stored state of site_0 was written by a later version of FlameEdge (format 2, this one reads 1). Use that version, or "
+        "the stored state of site_0 was written by a later release of FlameEdge (format 2, this one reads 1). Use that release, or "
             + "start in another folder to learn from the beginning"
     )]
     [InlineData(

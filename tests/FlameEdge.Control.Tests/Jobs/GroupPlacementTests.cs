@@ -121,7 +121,7 @@ public sealed class GroupPlacementTests
         var fleet = Submit(Presses("north", null, null).Up(own), Tree(ByLabel));
 
         Assert.Equal(["north press-1", "south press-2"], TrainersOf(fleet));
-        Assert.StartsWith("the label 'hall' is missing on press-3:", fleet.Core.Lives["demo"].Members.Warning, StringComparison.Ordinal);
+        Assert.StartsWith("the tag 'hall' is missing on press-3:", fleet.Core.Lives["demo"].Members.Warning, StringComparison.Ordinal);
     }
 
     [Fact]

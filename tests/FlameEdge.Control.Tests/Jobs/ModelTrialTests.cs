@@ -39,7 +39,7 @@ public class ModelTrialTests
 
         job.Refuse("u1", 12, kept: 11);
         Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
-        Assert.Contains("no longer recognizes 'worn'", job.Status.RefusedModel, StringComparison.Ordinal);
+        Assert.Contains("no longer recognises 'worn'", job.Status.RefusedModel, StringComparison.Ordinal);
 
         job.Fleet.Pass(Day);
         Assert.Equal(Hash(1), job.Document.Start);

@@ -104,7 +104,7 @@ internal sealed class RepeatingJob
     public void Refuse(string agent, int model, int kept) =>
         Say(
             agent,
-            $$"""{"model":"{{Name(kept)}}","verdicts":[{"model":"{{Name(model)}}","accepts":false,"why":"it no longer recognizes 'worn'"}]}"""
+            $$"""{"model":"{{Name(kept)}}","verdicts":[{"model":"{{Name(model)}}","accepts":false,"why":"it no longer recognises 'worn'"}]}"""
         );
 
     /// <summary>The models that these agents are offered.</summary>

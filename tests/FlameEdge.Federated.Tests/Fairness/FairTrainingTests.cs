@@ -145,7 +145,7 @@ public class FairTrainingTests
         using var trainer = Open();
 
         Assert.Contains(
-            "the engine cannot",
+            "the runtime cannot",
             Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity), plain, s_data, 0, s_training)).Message,
             StringComparison.Ordinal
         );

@@ -74,7 +74,7 @@ public sealed class PageLinkTests
         var action = JsonNode.Parse((await SendAsync("teams", Message())).Body)!["attachments"]![0]!["content"]!["actions"]![0]!;
 
         Assert.Equal(["plain_text", "mrkdwn"], blocks.Select(static block => $"{block!["text"]!["type"]}"));
-        Assert.Equal($"<{Page}#agents=all&amp;open=gw-1|Open the page>", $"{blocks[1]!["text"]!["text"]}");
+        Assert.Equal($"<{Page}#agents=all&amp;open=gw-1|Open the dashboard>", $"{blocks[1]!["text"]!["text"]}");
         Assert.Equal(("Action.OpenUrl", Card), ($"{action["type"]}", $"{action["url"]}"));
     }
 

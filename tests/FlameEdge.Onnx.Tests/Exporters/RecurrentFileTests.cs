@@ -59,7 +59,7 @@ public class RecurrentFileTests
             var exported = ForwardModel.Of(TestJobs.Flat(1, new(), new()).Job, model, [4], 3, stored.WrittenMemory);
 
             Assert.Equal(Head, older.Layout.Length);
-            Assert.Contains("in a run that an older version began", older.Notice, StringComparison.Ordinal);
+            Assert.Contains("in a run that an older release began", older.Notice, StringComparison.Ordinal);
             Assert.Equal(older.Export(), exported);
         });
 

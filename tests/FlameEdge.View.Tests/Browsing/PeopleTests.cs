@@ -48,7 +48,7 @@ public class PeopleTests(Chromium chromium)
         {
             await tab.Page.AuthenticateAsync(new() { Username = "any", Password = LoginPage.Password });
             await FollowAsync(tab, page);
-            await tab.PressAsync("Use the page's password instead");
+            await tab.PressAsync("Use the dashboard's password instead");
         }
         else
         {

@@ -7,7 +7,7 @@ namespace FlameEdge.Channels.Presence;
 /// <summary>Whether an agent is connected.</summary>
 /// <param name="Session">Random name of this run of the program.</param>
 /// <param name="Connection">Number of the connection in this run, from 1.</param>
-/// <param name="State"><c>online</c> or <c>lost</c>. The broker posts <c>lost</c> if the connection breaks.</param>
+/// <param name="State"><c>online</c> or <c>lost</c>. The broker publishes <c>lost</c> if the connection breaks.</param>
 internal sealed record AliveNote(string Session, int Connection, string State)
 {
     /// <summary>The state of an agent that is up.</summary>

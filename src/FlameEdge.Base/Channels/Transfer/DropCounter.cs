@@ -32,7 +32,7 @@ internal sealed partial class DropCounter(ChannelEndpoint endpoint, Lock gate, I
     public void CountStranger(WorkerId from, AgentId agent)
     {
         FlameEdgeMeter.Drop("unknown sender");
-        CountDrop(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on device {agent}");
+        CountDrop(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on gateway {agent}");
     }
 
     /// <summary>Counts a packet that cannot be read. It takes the lock, and logs outside it.</summary>

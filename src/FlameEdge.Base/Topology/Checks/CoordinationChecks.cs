@@ -45,7 +45,7 @@ internal static class CoordinationChecks
             var (tag, whom) in new[]
             {
                 (FunctionTags.CoordinateWithTop, "the top aggregator"),
-                (FunctionTags.CoordinateWithMiddle, "the aggregators in the middle"),
+                (FunctionTags.CoordinateWithMiddle, "the middle aggregators"),
                 (FunctionTags.CoordinateWithTrainer, "the trainers"),
             }
         )

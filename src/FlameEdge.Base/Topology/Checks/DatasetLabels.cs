@@ -68,10 +68,10 @@ internal sealed class DatasetLabels(GraphIndex graph)
     private string? Inherited(DatasetSpec dataset, LocatedName label)
     {
         var hint = graph.Problems.Hint(label.Value, dataset.Labels.Keys);
-        var lack = $"groupBy label '{label.Value}': dataset '{dataset.Id}' has no such label";
+        var lack = $"groupBy label '{label.Value}': dataset '{dataset.Id}' has no such tag";
         if (dataset.Agent is null || hint.Length > 0)
         {
-            ReportOnce(label, $"{lack}; add it under the dataset's labels{hint}");
+            ReportOnce(label, $"{lack}; add it under the dataset's 'labels'{hint}");
             return null;
         }
 

@@ -25,7 +25,7 @@ internal static class SamplingChecks
         List<string> tags = [.. graph.TagsOf(role)];
         if (!tags.Contains(FunctionTags.RingAllReduce) && !tags.Contains(FunctionTags.Fetch))
         {
-            yield return $"{kind} is for clients of an aggregator, and {role} fetches no model; remove sampler";
+            yield return $"{kind} is for trainers below an aggregator, and {role} fetches no model; remove sampler";
         }
 
         if (TrainingReader.Above(graph.Job.Training, role.Settings).Steps is not null)

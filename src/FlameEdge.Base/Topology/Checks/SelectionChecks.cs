@@ -37,7 +37,7 @@ internal static class SelectionChecks
         {
             graph.Problems.Add(
                 at,
-                $"{channel}: selector: poisson sometimes draws no client, which only privacy: {{ kind: server }} can use; add that, or use random"
+                $"{channel}: selector: poisson may draw no trainer, which needs privacy: {{ kind: server }}; add that, or use random"
             );
         }
 
@@ -48,7 +48,7 @@ internal static class SelectionChecks
         {
             graph.Problems.Add(
                 at,
-                $"{channel}: selector: poisson draws single clients for the aggregator that adds privacy's noise; "
+                $"{channel}: selector: poisson draws single trainers for the aggregator that adds privacy's noise; "
                     + "put it on a channel from trainers straight to the top"
             );
         }

@@ -99,7 +99,7 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
         {
             problems.Add(
                 kind.Node,
-                $"{channel}: selector: of is {spec.Of}, fewer than the {spec.Drawn} clients that are chosen from them; raise it"
+                $"{channel}: selector: of is {spec.Of}, fewer than the {spec.Drawn} trainers that are chosen from them; raise it"
             );
         }
 

@@ -184,7 +184,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         var values = fields.Scalars("value");
         if (values.Count == 0)
         {
-            problems.Add(node, "groupBy: value is missing; list the groups, or name the label of the datasets that makes them");
+            problems.Add(node, "groupBy: value is missing; list the groups, or name the tag of the datasets that makes them under 'label'");
         }
 
         return ([.. values.Select(value => naming.Exact(value, "group"))], null);

@@ -57,7 +57,7 @@ internal sealed class InputChoice(
             return job;
         }
 
-        decisions.Add("Trials on the held-back rows choose its inputs, so new rows may score a little worse.");
+        decisions.Add("Trials on the held-out rows choose its inputs, so new rows may score a little worse.");
         var error = trial.Run(hasOthers: true, hasHistory: !triesHistory, cancellationToken).Error;
 
         // Other columns can show trees which season a row is from, and a new season then gets wrong answers.
@@ -72,7 +72,7 @@ internal sealed class InputChoice(
     }
 
     private static string Compared(double with, double without) =>
-        $"on the held-back rows, a trial had an error of {Text(with)} with them and {Text(without)} without";
+        $"on the held-out rows, a trial had an error of {Text(with)} with them and {Text(without)} without";
 
     private static string Text(double error) => error.ToString("G4", CultureInfo.InvariantCulture);
 

@@ -40,7 +40,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
         var names = ShortList.Of(_held.Select(at => files.Devices[at] + files.Extension), most: 6);
         var reason = KeepsRange ? $"The files end with values of '{job.Label}' that the model must learn" : "Each file has one class";
         var count = _held.Count == 1 ? "1 whole file is" : $"{_held.Count} whole files are";
-        return _held.Count == 0 ? [] : [$"{reason}, so {count} held back for the score: {names}"];
+        return _held.Count == 0 ? [] : [$"{reason}, so {count} held out for the score: {names}"];
     }
 
     /// <summary>The job's tree, with the held-back files as its evaluation. They are read with the settings of the other files.</summary>

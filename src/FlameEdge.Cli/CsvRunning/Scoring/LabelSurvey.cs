@@ -39,7 +39,7 @@ internal sealed class LabelSurvey
             .Take(1)
             .Select(static one => new FileDoubt(
                 $"the label hardly changes within each of the {one.Count} values of '{one.Column.Name}'. If they are machines or runs, "
-                    + "the model may only recognize them, and the score holds only for these: "
+                    + "the model may only recognise them, and the score holds only for these: "
                     + "move some to another file, and score it with 'model predict' or as 'evaluation'"
             ));
 

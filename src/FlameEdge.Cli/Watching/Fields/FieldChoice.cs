@@ -102,7 +102,7 @@ internal sealed class FieldChoice
     }
 
     private static TopologyException Outdated(string dataset, string name) =>
-        new($"the field '{name}' of '{dataset}' is not as this page shows it; reload the page");
+        new($"the field '{name}' of '{dataset}' is not as the dashboard shows it; reload the page");
 
     // The order does not depend on what is watched, so that no button moves after a change.
     private static DatasetFields RowOf(DatasetItem dataset, List<string> watched, List<UnreadField> unread)

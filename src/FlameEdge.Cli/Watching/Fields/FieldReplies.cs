@@ -22,7 +22,7 @@ internal sealed class FieldReplies(WatchFolder folder, WatchScreen screen, TimeP
             }
             catch (StateException error)
             {
-                screen.Warn($"the page gets no list of fields: {error.Message}");
+                screen.Warn($"the dashboard gets no list of fields: {error.Message}");
             }
         }
     }

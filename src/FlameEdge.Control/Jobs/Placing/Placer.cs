@@ -98,7 +98,7 @@ internal sealed class Placer
         }
 
         var why =
-            online.Count > 0 ? $"no agent of the group fits ({Reason(online, judge)})" : "no online agent has the group's data or label";
+            online.Count > 0 ? $"no agent of the group fits ({Reason(online, judge)})" : "no online agent has the group's data or tag";
         return Anywhere(judge, refused) with
         {
             Outside = worker.Dataset is null ? $"outside its group '{group.Name}': {why}" : null,

@@ -175,7 +175,7 @@ internal sealed class PostedNotices(string controller)
         if (kept.Count < events.Count)
         {
             effects.Warnings.Add(
-                $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MaxWorkerEvents} are posted. "
+                $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MaxWorkerEvents} are published. "
                     + "Its state counts all workers"
             );
         }

@@ -43,7 +43,7 @@ internal static class RunNotes
 
         if (result.Versions.Exists(version => version.State == VersionState.Withdrawn && version.Source?.Checkpoint == start.Checkpoint))
         {
-            yield return $"this run started from {start.Name}, which was taken back{advice}";
+            yield return $"this run started from {start.Name}, which was withdrawn{advice}";
         }
         else if (start.Score is { } then && result.Run.FormerScore is { } now && Fall(then, now, record.EvaluationRows) is { } fall)
         {

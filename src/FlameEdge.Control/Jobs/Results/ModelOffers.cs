@@ -182,7 +182,7 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
         {
             [{ Current.IsMade: true }] => "the job's model has no predictor; job show --out says why",
             [] when ResultsOf(job).Exists(static result => result.Newest is not null) =>
-                "each group has its own model, and this gateway is in none; give it a group's label, or name a version",
+                "each group has its own model, and this gateway is in none; give it a group's tag, or name a version",
             [_, _, ..] => "each group has its own model, and this gateway is in several; name a version",
             _ => null,
         };

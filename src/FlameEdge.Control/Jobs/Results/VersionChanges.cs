@@ -115,7 +115,7 @@ internal static class VersionChanges
             }
             else
             {
-                result.Reject(version, VersionState.Withdrawn, "it was taken back before");
+                result.Reject(version, VersionState.Withdrawn, "it was withdrawn before");
             }
         }
 

@@ -130,7 +130,7 @@ internal sealed class ConfigMoves(ControllerParts parts, StoredSteps steps)
         if (message is null)
         {
             parts.Log.LogWarning(
-                $"the stored configuration of {agent} is missing or damaged. Post it again with `flame-edge fleet config`"
+                $"the stored configuration of {agent} is missing or damaged. Publish it again with `flame-edge fleet config`"
             );
         }
 

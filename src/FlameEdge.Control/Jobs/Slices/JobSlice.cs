@@ -23,7 +23,7 @@ internal sealed record JobSlice(List<SlicePart> Parts)
     public static JobSlice? In(ReadOnlySpan<byte> document) =>
         FleetJson.Read(document, SliceJson.Default.SlicedDocument) is { } read && read.Slice?.IsValid() != false
             ? read.Slice
-            : throw new TopologyException("the slice in the job's document cannot be read; give agent and controller the same version");
+            : throw new TopologyException("the slice in the job's document cannot be read; give agent and controller the same release");
 
     /// <summary>The document with the slice's workers.</summary>
     public JobDocument AddTo(JobDocument document) =>

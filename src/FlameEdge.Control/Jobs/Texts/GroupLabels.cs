@@ -34,7 +34,7 @@ internal sealed class GroupLabels(JsonElement text, NamedAgents agents)
         }
 
         var names = Placement.Names([.. lacking.Where(one => one.Label == label).Select(static one => one.Agent).Distinct()]);
-        return $"the label '{label}' is missing on {names}: set it with `flame-edge fleet config {first} --set labels.{label}=GROUP`";
+        return $"the tag '{label}' is missing on {names}: set it with `flame-edge fleet config {first} --set labels.{label}=GROUP`";
     }
 
     /// <summary>The labels that the job's own datasets still need from their agents.</summary>

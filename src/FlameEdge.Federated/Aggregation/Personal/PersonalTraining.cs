@@ -81,7 +81,7 @@ internal sealed class PersonalTraining : IDisposable
         if (_ditto is not null && _apart is not IGradientCorrection)
         {
             throw new TopologyException(
-                $"personal: ditto adds to gradients, which the engine '{context.Engine.Name}' cannot; set training.runtime to onnx or torch"
+                $"personal: ditto adds to gradients, which runtime '{context.Engine.Name}' cannot; set training.runtime to onnx or torch"
             );
         }
     }

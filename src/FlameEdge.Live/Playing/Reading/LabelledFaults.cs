@@ -49,7 +49,7 @@ internal static class LabelledFaults
 
         var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
         notes.Add(
-            $"These labels count as sound: {RecordingRemarks.ListOf(named[true])}. "
+            $"These labels count as healthy: {RecordingRemarks.ListOf(named[true])}. "
                 + $"These count as faults: {RecordingRemarks.ListOf(named[false])}."
         );
         var faults = new List<KnownFault>();

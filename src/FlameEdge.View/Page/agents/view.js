@@ -6,7 +6,7 @@ import { AgentRow, compare, wordsOf } from "./row.js";
 
 const drawEvery = 1_000;
 const mostShown = 200;
-const none = "No agents yet. If some run, this page lacks the right to read them: start it with an operator's login.";
+const none = "No agents yet. If some run, the dashboard lacks the right to read them: start it with an operator's login.";
 
 /** All agents, those that need attention first. */
 export class AgentsView {

@@ -17,15 +17,15 @@ export class Connection {
     this.warning.hidden = !certificates;
     write(this.warning, certificates ?? "");
     write(this.line, connected ? `Connected to ${broker}` : `Not connected to ${broker}`);
-    this.#show(connected ? null : `The broker ${broker} cannot be reached. Check that it runs. The page tries again by itself.`);
+    this.#show(connected ? null : `The broker ${broker} cannot be reached. Check that it runs. The dashboard tries again by itself.`);
   }
 
   /** Shows that the server itself is silent or has refused the page. */
   lost(reason) {
     write(this.line, "Not connected");
     this.#show(reason === "refused"
-      ? "This page has no access. Open the address that flame-edge view has printed."
-      : "flame-edge view does not answer. Check that it still runs. The page tries again by itself.");
+      ? "This browser has no access to the dashboard. Open the address that watch or view has printed."
+      : "The dashboard does not answer. Check that it still runs. This tab tries again by itself.");
   }
 
   #show(problem) {

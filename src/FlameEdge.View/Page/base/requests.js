@@ -47,17 +47,17 @@ async function request(path, options, ended = null, read = () => null) {
     const reply = await fetch(path, options);
     return reply.ok ? { answer: await read(reply), problem: null } : { answer: null, problem: await problemOf(reply) };
   } catch {
-    return { answer: null, problem: ended?.aborted ? null : "flame-edge view does not answer. Check that it still runs, then try again." };
+    return { answer: null, problem: ended?.aborted ? null : "The dashboard does not answer. Check that it still runs, then try again." };
   }
 }
 
 async function problemOf(reply) {
   if (reply.status === 401) {
-    return "This page has lost its access. Reload it, or open the address that flame-edge view has printed.";
+    return "This browser has lost its access. Reload the page, or open the address that watch or view has printed.";
   }
 
   const problem = await reply.json().catch(() => null);
-  return sentence(problem?.error) || `flame-edge view refused this with status ${reply.status}. Its log may say why.`;
+  return sentence(problem?.error) || `The dashboard refused this with status ${reply.status}. Its log may say why.`;
 }
 
 // Server messages may start in lower case, because elsewhere they follow a colon.

@@ -41,7 +41,7 @@ export class Chart {
     this.title = title;
     this.name = name;
     this.selected = selected;
-    const marks = selected ? ", with Shift they mark a stretch, Escape removes the mark" : "";
+    const marks = selected ? ", with Shift they mark a time, Escape removes the mark" : "";
     const keys = `Arrow keys read values${marks}.${zoomed ? " Plus and minus zoom, 0 shows the whole time." : ""}`;
     this.#ground = element("div", { class: "plot", role: "slider", tabindex: "0", "aria-label": `${title}. ${keys}`, "aria-describedby": this.#summary.id, "aria-valuemin": 0, title: "" });
     this.zoom = zoomed && new Zoom(this.#ground, this, () => {

@@ -24,7 +24,7 @@ export class Events {
 
     const newest = [...this.#events.values()].sort((one, other) => other.id - one.id).slice(0, most);
     this.#events = new Map(newest.map(event => [event.id, event]));
-    this.#list.replaceChildren(...newest.length === 0 ? [element("li", {}, "Nothing since this page's start.")] : newest.map(event =>
+    this.#list.replaceChildren(...newest.length === 0 ? [element("li", {}, "Nothing since the dashboard's start.")] : newest.map(event =>
       element("li", event.isProblem ? { class: "problem" } : {}, element("time", { datetime: event.time }, clock(event.time)), element("span", {}, event.isProblem ? shape("warning") : null, event.text))));
   }
 }

@@ -58,7 +58,7 @@ function noteOf(sites) {
   }
 
   if (sites.some(site => !site.hasReported && site.condition !== "left")) {
-    return "For a gateway without a report, the arrows show only what it has borrowed since this page's start.";
+    return "For a gateway without a report, the arrows show only what it has borrowed since the dashboard's start.";
   }
 
   const isBlank = sites.every(site => site.own.length + site.borrowed.length === 0);

@@ -103,7 +103,7 @@ export class JobsView {
     this.#place(all, new Set(wanted));
     write(this.#shown, all.length > 0
       ? wanted.length === 0 ? "No job fits. Change what is shown, or what to find." : `${count(wanted.length)} of ${count(all.length)} shown, those that need attention first`
-      : performance.now() - this.#openedAt < patience ? "Reading the jobs…" : "No jobs. If there should be some, check that the controller runs, and that the MQTT user of this page may read jobs.");
+      : performance.now() - this.#openedAt < patience ? "Reading the jobs…" : "No jobs. If there should be some, check that the controller runs, and that the dashboard's MQTT user may read jobs.");
   }
 
   // A row keeps its element, so that the focus stays. No row moves under a pointer or a focus.

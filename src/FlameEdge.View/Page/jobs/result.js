@@ -28,9 +28,9 @@ export class Result {
     const warning = row.pooled
       ? `Small classes: ${count(row.pooled[0])} of ${count(row.pooled[1])} rows were right. `
         + "Their gateways scored too few rows to show them, so the table and its precision leave them out."
-      : `${some(untested)} ${untested.length === 1 ? "was" : "were"} not tested: no test row has such a label.`;
+      : `${some(untested)} ${untested.length === 1 ? "was" : "were"} not tested: no scored row has such a label.`;
     redraw(this.#content,
-      rows.length === 0 ? null : table("Scores by class", ["Class", "Recall", "Precision", "Test rows"], rows),
+      rows.length === 0 ? null : table("Scores by class", ["Class", "Recall", "Precision", "Scored rows"], rows),
       untested.length === 0 && !row.pooled ? null : element("p", { class: "untested" }, warning));
     this.#showImportance((row.importance ?? []).filter(one => one.share > 0));
     this.#showSites(row.sites ?? []);

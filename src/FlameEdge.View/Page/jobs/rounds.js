@@ -64,7 +64,7 @@ export class Rounds {
     }
 
     this.chart.show({ x: "number", xName: "Round", lines: lines.filter(({ points }) => points.some(([, y]) => y !== null)) });
-    this.#problem.textContent = problem === null ? "" : `Rounds before the start of this page cannot be read: ${problem}`;
+    this.#problem.textContent = problem === null ? "" : `Rounds before the dashboard's start cannot be read: ${problem}`;
 
     if (rounds.length === 0) {
       this.#list.replaceChildren(element("p", {}, "No round is over yet."));

@@ -32,6 +32,6 @@ async function logIn(name, password) {
     });
     return reply.ok ? null : (await reply.json()).error;
   } catch {
-    return "The page does not answer. Check that it still runs, then try again.";
+    return "The dashboard does not answer. Check that it still runs, then try again.";
   }
 }

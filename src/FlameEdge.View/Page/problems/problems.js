@@ -32,7 +32,7 @@ export class Problems {
 
 function headOf([first], all) {
   return first === undefined
-    ? "This page cannot see the fleet's problems"
+    ? "The dashboard cannot see the fleet's problems"
     : `The fleet has ${several(all, "problem")}: ${first.subject}${all > 1 ? " and others" : ""}`;
 }
 

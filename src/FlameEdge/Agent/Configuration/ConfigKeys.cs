@@ -88,7 +88,7 @@ internal static class ConfigKeys
         new("data", "the folder data in the state folder", "folder that jobs may read; they may read no other", (value, to) =>
             to.Data = File(value)
         ),
-        new("labels.*", "none", "labels that jobs can ask for, such as labels.site", Label) { IsRemote = true },
+        new("labels.*", "none", "tags that jobs can ask for, such as labels.site", Label) { IsRemote = true },
         new("datasets", "none", "datasets on this gateway, written as in a job file", Datasets) { IsRemote = true, IsTree = true },
         new(TrainersKey.Name, "none", "training scripts that jobs of kind own can name, each with a name and a command", TrainersKey.Read)
         {

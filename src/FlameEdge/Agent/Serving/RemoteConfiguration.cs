@@ -141,7 +141,7 @@ internal sealed class RemoteConfiguration
 
     private string? StampFault(Bulletin notice) =>
         ConfigStamp.Of(notice.Json) < _stamp
-            ? $"it is older than the text in force, as after a restored broker; to go back on purpose, post it without {ConfigStamp.Key}"
+            ? $"it is older than the text in force, as after a restored broker; to go back on purpose, publish it without {ConfigStamp.Key}"
             : null;
 
     // The highest number of a signed text is stored on disk, so that a replayed older text is detected.

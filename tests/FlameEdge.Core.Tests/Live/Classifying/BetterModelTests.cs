@@ -57,7 +57,7 @@ public sealed class BetterModelTests
     [InlineData(null, "windows of 'inner', which had an alarm")]
     [InlineData("usual", null)]
     [InlineData("ok", null)]
-    [InlineData("inner", "it recognizes 0 of")]
+    [InlineData("inner", "it recognises 0 of")]
     public async Task An_alarm_counts_against_it_unless_people_have_called_it_false(string? answer, string? why)
     {
         await OfferAsync(s_old);

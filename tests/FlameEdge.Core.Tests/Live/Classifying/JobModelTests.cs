@@ -206,7 +206,7 @@ public class JobModelTests
         Withdraw(_run, s_second);
         _run.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(s_first) });
         await PlayAsync(2 * s_minute);
-        Assert.Contains($"{NameOf(s_second)} was taken back", Told().Waiting, StringComparison.Ordinal);
+        Assert.Contains($"{NameOf(s_second)} was withdrawn", Told().Waiting, StringComparison.Ordinal);
         Assert.DoesNotContain("\"class\":\"", _run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
 
         Withdraw(_run);
