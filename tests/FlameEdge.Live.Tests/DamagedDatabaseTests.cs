@@ -1,4 +1,5 @@
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live;
@@ -52,15 +53,19 @@ public sealed class DamagedDatabaseTests
     }
 
     [Theory]
-    [InlineData("press-1")]
-    [InlineData("press-1001")]
-    [InlineData("Hall 2/Press 1")]
-    public async Task A_device_whose_file_is_damaged_too_gets_an_alarm_until_it_sends_again(string name)
+    [InlineData("press-1", null)]
+    [InlineData("press-1001", null)]
+    [InlineData("Hall 2/Press 1", null)]
+    [InlineData("press-1001", "rooms/press-1001")]
+    [InlineData("Press 1", "rooms/Press 1")]
+    public async Task A_device_whose_file_is_damaged_too_gets_an_alarm_until_it_sends_again(string name, string? only)
     {
+        var dataset = PlayedRoom.Dataset;
+        dataset.Only = only is null ? null : [only];
+        await _agent.ChangeAsync(dataset);
         await _agent.PlayAsync(5 * s_minute, s_minute, () => _agent.Measure(4, device: name));
         var level = _agent.Monitor.LevelOf(name);
-        var file = Assert.Single(await _agent.State.ListAsync("live_devices", CancellationToken.None));
-        await _agent.State.CommitAsync([new("live_devices", file.Key, "{"u8.ToArray())], CancellationToken.None);
+        Assert.Equal(1, await DamageFilesAsync());
 
         await LoseDatabaseAsync();
         await _agent.PlayAsync(2 * s_hour, s_minute);
@@ -73,6 +78,25 @@ public sealed class DamagedDatabaseTests
         Assert.Single(_agent.Raised);
         Assert.Equal(name, _agent.Shown(level)?.Device);
         Assert.Single(await _agent.State.ListAsync("live", CancellationToken.None));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Devices_whose_names_have_one_hash_get_their_own_levels_back(int first)
+    {
+        var alike = Enumerable.Range(0, 5000).Select(static at => $"{(char)('一' + at)}炉").GroupBy(DeviceName.LevelOf);
+        string[] names = [.. alike.First(static group => group.Count() == 2)];
+        await _agent.PlayAsync(5 * s_minute, s_minute, () => Array.ForEach(names, name => _agent.Measure(4, device: name)));
+        var levels = Array.ConvertAll(names, _agent.Monitor.LevelOf);
+        Assert.Equal(2, await DamageFilesAsync());
+
+        await LoseDatabaseAsync();
+        string[] order = [names[first], names[1 - first]];
+        await _agent.PlayAsync(2 * s_hour, s_minute, () => Array.ForEach(order, name => _agent.Measure(4, device: name)));
+
+        Assert.Equal(levels, Array.ConvertAll(names, _agent.Monitor.LevelOf));
+        Assert.Empty(_agent.Raised);
     }
 
     [Fact]
@@ -127,6 +151,14 @@ public sealed class DamagedDatabaseTests
 
     private Task SendAsync(TimeSpan length, float celsius) =>
         _agent.PlayAsync(length, s_minute, () => _agent.Measure(celsius + (_count++ % 7 * 0.05f)));
+
+    private async Task<int> DamageFilesAsync()
+    {
+        var files = await _agent.State.ListAsync("live_devices", CancellationToken.None);
+        var changes = files.Select(static file => new StateChange("live_devices", file.Key, "{"u8.ToArray()));
+        await _agent.State.CommitAsync([.. changes], CancellationToken.None);
+        return files.Count;
+    }
 
     // These collections have no files.
     private async Task LoseDatabaseAsync()

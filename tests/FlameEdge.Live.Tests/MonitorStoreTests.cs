@@ -15,7 +15,10 @@ public sealed class MonitorStoreTests
         await new MonitorStore(state).SaveAsync("presses", [("press-1", memory)], CancellationToken.None);
         await state.CommitAsync([new("live", "presses.press-2", "{"u8.ToArray())], CancellationToken.None);
 
-        Assert.Equal([memory, memory with { Name = "press-2" }], await new MonitorStore(state).LoadAsync(CancellationToken.None));
+        Assert.Equal(
+            [memory, memory with { Name = "press-2", Scope = [] }],
+            await new MonitorStore(state).LoadAsync(CancellationToken.None)
+        );
     }
 
     [Fact]

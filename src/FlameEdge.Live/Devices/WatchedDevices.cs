@@ -232,10 +232,12 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     }
 
     // A device whose stored name was damaged gets it back with its next value.
+    // Its longer level wins, because it has that only if the usual one belongs to another device.
     private WatchedDevice? Identify(string name, TimeSpan now, DateTimeOffset utc)
     {
         var composed = ComposedText.Of(name);
-        if (Peek(DeviceName.StandInFor(DeviceName.LevelOf(composed))) is not { } standIn)
+        var standIns = DeviceName.LevelsOf(composed).Take(2).Select(level => Peek(DeviceName.StandInFor(level)));
+        if (standIns.LastOrDefault(static one => one is not null) is not { } standIn)
         {
             return null;
         }

@@ -167,6 +167,9 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
                 Name = name,
                 OwnLevel = level == DeviceName.LevelOf(name) ? null : level,
                 Dataset = dataset,
+
+                // Its topics are not known, so no filter counts as having excluded it.
+                Scope = [],
             }
             : null;
 
