@@ -6,13 +6,10 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>
 /// A JSON reader that tracks line and column. It counts from the last token, so the time stays linear for a file without line breaks.
 /// </summary>
-internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasManyValues = false)
+internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file)
 {
     private readonly ReadOnlySpan<byte> _utf8 = utf8;
-    private Utf8JsonReader _reader = new(
-        utf8,
-        new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, AllowMultipleValues = hasManyValues }
-    );
+    private Utf8JsonReader _reader = new(utf8, new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth });
     private int _counted;
     private int _line = 1;
     private int _column = 1;
