@@ -49,6 +49,22 @@ internal sealed class DistinctTexts : IReadOnlyList<string>
         _bytes += BytesOf(text);
     }
 
+    /// <summary>The index of a text in a list of ordinal order; -1 if it is not there.</summary>
+    public int SearchAscending(string text)
+    {
+        var low = 0;
+        var high = Count;
+        while (low < high)
+        {
+            var middle = low + ((high - low) / 2);
+            var isBefore = string.CompareOrdinal(this[middle], text) < 0;
+            low = isBefore ? middle + 1 : low;
+            high = isBefore ? high : middle;
+        }
+
+        return low < Count && this[low] == text ? low : -1;
+    }
+
     /// <summary>Turns the texts of a long list into bytes, except the newest ones. All must be ASCII.</summary>
     public void Pack()
     {

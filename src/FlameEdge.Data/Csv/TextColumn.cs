@@ -83,12 +83,10 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     public bool[] Matching(string text)
     {
         var wanted = composes ? ComposedText.Of(text.Trim()) : text.Trim();
-        var exact = _areAscending
-            ? Enumerable.Range(0, _distinct.Count).FirstOrDefault(code => _distinct[code] == wanted, -1)
-            : _codes.GetValueOrDefault(wanted, -1);
+        var exact = _areAscending ? _distinct.SearchAscending(wanted) : _codes.GetValueOrDefault(wanted, -1);
         if (exact >= 0 || !TryNumber(text, out var number))
         {
-            return [.. _distinct.Select((_, code) => code == exact)];
+            return [.. Enumerable.Range(0, _distinct.Count).Select(code => code == exact)];
         }
 
         return [.. _distinct.Select(other => TryNumber(other, out var value) && value == number)];
