@@ -16,6 +16,7 @@ internal sealed class JsonRows
     private readonly string _path;
     private readonly Encoding? _encoding;
     private readonly OrderedDictionary<string, int> _places = new(StringComparer.Ordinal);
+    private long _count;
 
     private JsonRows(string path, Encoding? encoding)
     {
@@ -39,7 +40,8 @@ internal sealed class JsonRows
     public static JsonRows Read(string path, string? encoding = null)
     {
         var rows = new JsonRows(path, CsvText.EncodingOf(encoding, path));
-        return SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => rows.FindKeys(stream)) > 0
+        rows._count = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => rows.FindKeys(stream));
+        return rows._count > 0
             ? rows
             : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
     }
@@ -47,7 +49,7 @@ internal sealed class JsonRows
     /// <summary>Reads the rows again, as those of a csv file without a header. A cell is empty if its row lacks the key.</summary>
     public CellReader Open() => new(DataFolder.Everywhere, _path, Form, stream =>
         {
-            var text = new RecordText(new(stream, _path, _encoding), _places);
+            var text = new RecordText(new(stream, _path, _encoding), _places, _count);
             return new(text, ',', _path) { Lines = text.Lines };
         });
 
@@ -80,10 +82,12 @@ internal sealed class JsonRows
         return rows;
     }
 
-    private sealed class RecordText(JsonObjects objects, OrderedDictionary<string, int> places) : TextReader
+    // It ends after the checked rows, because a logger may be writing the next one.
+    private sealed class RecordText(JsonObjects objects, OrderedDictionary<string, int> places, long rows) : TextReader
     {
         private readonly string[] _cells = new string[places.Count];
         private ReadOnlyMemory<char> _rest;
+        private long _written;
 
         public Queue<int> Lines { get; } = [];
 
@@ -91,7 +95,7 @@ internal sealed class JsonRows
 
         public override int Read(Span<char> buffer)
         {
-            while (_rest.IsEmpty && objects.Read() is { } row)
+            while (_rest.IsEmpty && _written < rows && objects.Read() is { } row)
             {
                 _rest = RecordOf(row).AsMemory();
             }
@@ -125,6 +129,7 @@ internal sealed class JsonRows
                 return string.Empty;
             }
 
+            _written++;
             Lines.Enqueue(objects.Line);
             return $"{string.Join(',', _cells)}\n";
         }

@@ -130,6 +130,19 @@ public sealed class LongFileTests : TemporaryFiles
     }
 
     [Theory]
+    [InlineData(3)]
+    [InlineData(Rows)]
+    public void JSON_that_is_appended_after_the_check_is_left_out(int rows)
+    {
+        var path = Write("new.jsonl", string.Concat(Enumerable.Repeat("{}\n{\"heat\": 1, \"door\": 2}\n", rows)));
+        var file = MeasuredFile.Read(path, s_model);
+
+        File.AppendAllText(path, "{\"heat\": 3}\n{\"heat\": 4, \"do");
+
+        Assert.Equal(rows, file.Parts(PartRows).Sum(static part => part.Cells().Count()));
+    }
+
+    [Theory]
     [InlineData("[", ",", "]")]
     [InlineData("", "", "")]
     public void JSON_is_read_in_parts_with_a_key_that_only_its_last_row_has(string start, string between, string end)
@@ -181,6 +194,8 @@ public sealed class LongFileTests : TemporaryFiles
         Assert.Equal(Enumerable.Range(0, distinct).Select(static code => $"t{code:00000}"), texts.Distinct);
         Assert.Equal(Enumerable.Range(0, Rows).Select(row => row % distinct), Enumerable.Range(0, Rows).Select(texts.Code));
         Assert.Equal((700, 702), (Array.IndexOf(texts.Matching("t00700"), true), texts.LineOf(700)));
+        string[] wanted = ["a", "t00000", "t007", $"t{distinct - 1:00000}", "z"];
+        Assert.Equal([-1, 0, -1, distinct - 1, -1], wanted.Select(text => Array.IndexOf(texts.Matching(text), true)));
     }
 
     [Fact]
