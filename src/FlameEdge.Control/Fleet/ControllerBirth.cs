@@ -12,7 +12,7 @@ internal sealed record ControllerBirth
     /// <summary>Random name of this run.</summary>
     public required string Session { get; init; }
 
-    /// <summary>Random name of its state, which stays the same in all copies. Missing for a standby.</summary>
+    /// <summary>Random name of its state, which stays the same in all copies. Missing for a standby without a copy.</summary>
     public string? Origin { get; init; }
 
     /// <summary><c>true</c> for a standby, whose epoch is 0. Missing otherwise.</summary>
@@ -22,6 +22,9 @@ internal sealed record ControllerBirth
     /// SHA-256 of the state list that the controller offers to standbys, or that a standby has copied. Missing without a standby.
     /// </summary>
     public string? Copy { get; init; }
+
+    /// <summary>Epoch with which a standby's copy was written. Missing for the active controller.</summary>
+    public long? CopyEpoch { get; init; }
 
     /// <summary>Program and version.</summary>
     public string? Version { get; init; }

@@ -408,11 +408,13 @@ public sealed class FleetJsonTests
                     Origin = "o",
                     Standby = true,
                     Copy = "h",
+                    CopyEpoch = 1,
                     Version = "v",
                     Protocol = 7,
                     Notify = [s_webhook],
                 },
-                """{"controller":"c","epoch":2,"session":"s","origin":"o","standby":true,"copy":"h","version":"v","protocol":7,"""
+                """{"controller":"c","epoch":2,"session":"s","origin":"o","standby":true,"copy":"h","copyEpoch":1"""
+                    + ""","version":"v","protocol":7,"""
                     + WebhookJson
                     + "}",
                 """{"controller":"c","epoch":2,"session":"s"}"""

@@ -68,11 +68,14 @@ internal sealed class StandbyFleet(FleetBench fleet)
         Assert.True(code == ExitCode.Ok, $"{error}\n{fleet.History}");
     }
 
-    /// <summary>The killed controller gets a copy, and starts again without <c>--standby</c>. The other must become its standby.</summary>
+    /// <summary>
+    /// The killed controller gets a copy, loses it, and starts again without <c>--standby</c>. The other must become its standby.
+    /// </summary>
     public async Task TakeBackAsync()
     {
         await StartStandbyAsync();
         await fleet.KillAsync(Standby);
+        fleet.Wipe(Standby);
         var known = fleet.History.Length;
         fleet.StartController(Standby);
         await fleet.LoggedAsync($"'{Active}' becomes a standby", known);

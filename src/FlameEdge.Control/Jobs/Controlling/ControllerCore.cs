@@ -75,6 +75,9 @@ internal sealed class ControllerCore
     /// <inheritdoc cref="ControllerMemory.Origin"/>
     public string? Origin { get; private set; }
 
+    /// <summary>The controller that had written the state when it was loaded; null if that is not known.</summary>
+    public string? Writer { get; private set; }
+
     /// <summary>The epoch that tools find at <see cref="StandbyTopics.Active"/>; 0 for none.</summary>
     public long NamedEpoch { get; set; }
 
@@ -236,6 +239,7 @@ internal sealed class ControllerCore
             Fleet.Isolated.All = memory.Isolations?.FindAll(static one => one is { Agent: not null, Peers: not null }) ?? [];
             Privacy.Spent = memory.SpentPrivacy ?? [];
             Origin = memory.Origin;
+            Writer = memory.Writer;
             ConfigNumber = memory.ConfigNumber;
             ConfigSignature = memory.ConfigSignature;
             _stored = self!; // The memory was read from these bytes, so they are not null.
@@ -252,6 +256,7 @@ internal sealed class ControllerCore
         var memory = Roster.ToMemory(Epoch) with
         {
             Origin = Origin,
+            Writer = _options.Name,
             OtherEpochs = Claims.Others.Count > 0 ? Claims.Others : null,
             EndedRuns = Removals.Runs.Count > 0 ? Removals.Runs : null,
             DeletedJobs = Deleted.All.Count > 0 ? Deleted.All : null,

@@ -86,7 +86,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     // A claim would replace the successor's newer jobs, and then its copy, by this older state.
     private void RequireNoSuccessor()
     {
-        if (Core.Controllers.Active is { Origin: { } origin } other && origin == Core.Origin && other.Epoch > Core.Claims.Stored)
+        if (Core.Controllers.SuccessorsOf(Core.Origin, Core.Claims.Stored, Core.Writer).FirstOrDefault() is { } other)
         {
             _parts.Options.HasSuccessor = true;
             throw new ChannelException($"controller '{other.Controller}' has gone on with this controller's state")

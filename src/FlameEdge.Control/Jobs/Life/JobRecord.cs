@@ -248,6 +248,9 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     /// <summary>A random name that all copies of this state share; null if an earlier version wrote the state.</summary>
     public string? Origin { get; init; }
 
+    /// <summary>The controller that has written this state; null if an earlier version wrote it.</summary>
+    public string? Writer { get; init; }
+
     /// <summary>The last ranges of epochs that other controllers have claimed; null for none.</summary>
     public List<EpochRange>? OtherEpochs { get; init; }
 

@@ -36,7 +36,8 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
     /// <summary>Publishes the standby's birth message.</summary>
     public Task AnnounceAsync(CancellationToken cancellationToken)
     {
-        var json = FleetJson.Write(parts.Birth() with { Standby = true, Copy = _held }, FleetJson.Default.ControllerBirth);
+        var birth = parts.Birth() with { Standby = true, Origin = copy.Origin, Copy = _held, CopyEpoch = copy.Epoch };
+        var json = FleetJson.Write(birth, FleetJson.Default.ControllerBirth);
         return parts.Bulletin.PostAsync(parts.OwnTopic(BulletinKind.Birth), json, cancellationToken);
     }
 

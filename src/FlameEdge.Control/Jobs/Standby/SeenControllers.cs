@@ -41,6 +41,15 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>True once an active controller has sent an echo. Its birth message stays at the broker when it is gone.</summary>
     public bool HasActiveAnswered { get; private set; }
 
+    /// <summary>The controllers and standbys that can have a later stage of this state. They may be gone.</summary>
+    /// <param name="writer">The controller that has written the state. It may have gone on in the same epoch since it gave a copy.</param>
+    public IEnumerable<ControllerBirth> SuccessorsOf(string? origin, long epoch, string? writer) =>
+        _births.Values.Where(birth =>
+            origin is not null
+            && birth.Origin == origin
+            && (birth.CopyEpoch ?? birth.Epoch) >= (birth.Controller == writer ? epoch : epoch + 1)
+        );
+
     /// <summary>Records a birth message whose sender has been checked.</summary>
     public void Take(ControllerBirth birth, TimeSpan now)
     {
@@ -79,7 +88,8 @@ internal sealed class SeenControllers(ControllerOptions options)
     }
 
     /// <summary>True if a standby has sent an echo lately.</summary>
-    public bool IsPresent(ControllerBirth standby, TimeSpan now) => now - _echoedAt[standby.Controller] < Silence;
+    public bool IsPresent(ControllerBirth standby, TimeSpan now) =>
+        _echoedAt.TryGetValue(standby.Controller, out var last) && now - last < Silence;
 
     /// <summary>
     /// True if no active controller has sent an echo for <see cref="Silence"/>, although the broker returned all of this controller's

@@ -59,7 +59,7 @@ internal sealed class StandbyWait
         while (Others.Active?.Session == active?.Session)
         {
             _fetcher.Want(Others.Active?.Copy);
-            if (Others.IsActiveSilent(Now))
+            if (Others.IsActiveSilent(Now) && !IsNewerStandbyPresent)
             {
                 if (HasNewestState || IsSuccessorGone)
                 {
@@ -91,6 +91,10 @@ internal sealed class StandbyWait
     private bool HasNewestState =>
         _copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven)
         || (Others.Active is { } active && active.Controller == _fetcher.Source && active.Epoch >= _parts.Core.Claims.Proven);
+
+    // After a power cut, the controller with the newest state starts as a standby too.
+    private bool IsNewerStandbyPresent =>
+        Others.SuccessorsOf(_copy.Origin, _copy.Epoch, _fetcher.Source ?? _copy.Writer).Any(other => Others.IsPresent(other, Now));
 
     // A start without --standby is how people go on with an older state when the newer one is lost.
     private bool IsSuccessorGone => !_parts.Options.IsStandby && !Others.HasActiveAnswered;

@@ -15,12 +15,18 @@ internal sealed class StateCopy(IStateStore state)
     private Dictionary<string, string> _jobs = [];
     private string? _self;
     private string? _problems;
-    private string? _origin;
+    private volatile string? _origin;
     private long _number;
     private long _epoch;
 
     /// <summary>The epoch with which the state was written; 0 for an empty folder.</summary>
     public long Epoch => Interlocked.Read(ref _epoch);
+
+    /// <inheritdoc cref="ControllerMemory.Origin"/>
+    public string? Origin => _origin;
+
+    /// <summary>The controller that had written the state when the folder was opened; null if that is not known.</summary>
+    public string? Writer { get; private set; }
 
     /// <summary>Reads the state that is stored in the folder.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
@@ -29,6 +35,7 @@ internal sealed class StateCopy(IStateStore state)
         var memory = FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory);
         _epoch = memory?.Epoch ?? 0;
         _origin = memory?.Origin;
+        Writer = memory?.Writer;
         var problems = await state.ReadAsync(ControllerCore.Self, ProblemRecord.Key, cancellationToken);
         _problems = problems is null ? null : ContentExchange.HashOf(problems);
         _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).ToDictionary(
