@@ -140,7 +140,9 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             return _reported ?? "The controller waits for the broker.";
         }
 
-        if (_reported == ControllerChoice.Elsewhere && await session.IsControllerAnsweringAsync(cancellationToken))
+        // A gateway with jobs asks for the controller at each check, also if another one has pushed its controller out.
+        var hasJobs = await HasJobsAsync(cancellationToken);
+        if (!hasJobs && _reported == ControllerChoice.Elsewhere && await session.IsControllerAnsweringAsync(cancellationToken))
         {
             return _reported;
         }
@@ -157,7 +159,6 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             Stored = jobs.List(),
         };
         var isAnswering = choice.MayBeAlive && await session.IsControllerAnsweringAsync(cancellationToken);
-        var hasJobs = await HasJobsAsync(cancellationToken);
         if (isAnswering && hasJobs)
         {
             await new ControllerVote(session.Bulletin, session.Self, time).AskForControllerAsync(cancellationToken);

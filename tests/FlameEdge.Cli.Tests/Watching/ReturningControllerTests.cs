@@ -73,6 +73,106 @@ public sealed class ReturningControllerTests : IDisposable
         }
     }
 
+    [Fact]
+    public Task A_gateway_with_jobs_gets_the_controller_back_from_one_that_has_pushed_it_out()
+    {
+        return _clock.RunAsync(PlayAsync());
+
+        async Task PlayAsync()
+        {
+            await using var before = await EmbeddedBroker.StartAsync(new());
+            await using var after = await EmbeddedBroker.StartAsync(new());
+            await using var lineOfA = new TcpProxy(() => before.Uri.Port) { HidesKeepAlive = true };
+            await using var lineOfB = new TcpProxy(() => after.Uri.Port) { HidesKeepAlive = true };
+            _port = lineOfA.Port;
+            await using var first = Gateway("a");
+            await PassAsync(20);
+            await SubmitAsync();
+
+            // The broker comes back empty while the first gateway is cut off. Each start raises the epoch of the second one.
+            lineOfA.Cut(staysDown: true);
+            lineOfA.ServerPort = () => after.Uri.Port;
+            _port = lineOfB.Port;
+            await using (Gateway("b"))
+            {
+                await PassAsync(20);
+            }
+
+            await using var second = Gateway("b");
+            await PassAsync(20);
+            lineOfA.Restore();
+            await PassAsync(240);
+
+            Assert.Contains(ControllerChoice.Elsewhere, await File.ReadAllTextAsync(_folder["a.log"], Stop), StringComparison.Ordinal);
+            Assert.Equal(["a"], "ab".Select(static name => $"{name}").Where(name => LastNewsOf(name) == Here));
+            Assert.Equal("demo", (await StatusAsync("controller"))?.Job);
+        }
+    }
+
+    [Theory]
+    [InlineData(false, -3)]
+    [InlineData(false, 3)]
+    [InlineData(true, -3)]
+    public Task After_a_power_cut_the_controller_with_the_newer_state_takes_over(bool isFormerStandby, int leadOfNewer)
+    {
+        return _clock.RunAsync(PlayAsync());
+
+        async Task PlayAsync()
+        {
+            await (isFormerStandby ? WithBrokerAsync(HandOverAsync) : Task.CompletedTask);
+            await WithBrokerAsync(async () =>
+            {
+                // Only a controller with --standby can wait for one that the broker has forgotten.
+                await (isFormerStandby ? Task.CompletedTask : HandOverAsync());
+                await using var early = leadOfNewer > 0 ? Controller("b", isStandby: true) : Controller("a", isFormerStandby);
+                await PassAsync(Math.Abs(leadOfNewer));
+                await using var late = leadOfNewer > 0 ? Controller("a", isFormerStandby) : Controller("b", isStandby: true);
+                await PassAsync(30);
+
+                Assert.True((await BirthAsync("a"))?.Standby, $"{_log}");
+                await (leadOfNewer > 0 ? early : late).DisposeAsync();
+                await PassAsync(20);
+                Assert.Equal("demo", (await StatusAsync("a"))?.Job);
+            });
+        }
+
+        async Task HandOverAsync()
+        {
+            await using var successor = await SucceedAsync();
+        }
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public Task An_old_copy_of_the_present_epoch_does_not_replace_the_state_of_its_writer(bool isStandby, bool isWriterStarting)
+    {
+        return _clock.RunAsync(WithBrokerAsync(PlayAsync));
+
+        async Task PlayAsync()
+        {
+            await using var writer = Controller("b", isStandby: true);
+            await PassAsync(15);
+            await using (Controller("a", isStandby: true))
+            {
+                await PassAsync(5);
+            }
+
+            await SubmitAsync();
+            await (isWriterStarting ? writer.DisposeAsync() : default);
+            await using var behind = Controller("a", isStandby);
+            await PassAsync(3);
+            await using var running = isWriterStarting ? Controller("b", isStandby: true) : writer;
+            await PassAsync(30);
+
+            Assert.True((await BirthAsync("a"))?.Standby, $"{_log}");
+            await running.DisposeAsync();
+            await PassAsync(20);
+            Assert.Equal("demo", (await StatusAsync("a"))?.Job);
+        }
+    }
+
     [Theory]
     [InlineData(true, "b")]
     [InlineData(false, "a")]
@@ -82,13 +182,7 @@ public sealed class ReturningControllerTests : IDisposable
 
         async Task PlayAsync()
         {
-            await using var first = Controller("a", isStandby: false);
-            await PassAsync(5);
-            await using var second = Controller("b", isStandby: true);
-            await PassAsync(10);
-            await first.DisposeAsync();
-            await PassAsync(20);
-            await SubmitAsync();
+            await using var second = await SucceedAsync();
             await (isAnswering ? default : second.DisposeAsync());
 
             await using var again = Controller("a", isStandby: false);
@@ -100,6 +194,19 @@ public sealed class ReturningControllerTests : IDisposable
             await PassAsync(20);
             Assert.Equal(isAnswering ? "demo" : null, (await StatusAsync("a"))?.Job);
         }
+    }
+
+    // The standby b takes over from a, and gets a job that a does not know.
+    private async Task<TaskGroup> SucceedAsync()
+    {
+        await using var first = Controller("a", isStandby: false);
+        await PassAsync(5);
+        var second = Controller("b", isStandby: true);
+        await PassAsync(10);
+        await first.DisposeAsync();
+        await PassAsync(20);
+        await SubmitAsync();
+        return second;
     }
 
     private async Task WithBrokerAsync(Func<Task> play)
