@@ -23,7 +23,7 @@ public sealed class HeaderCommandTests : Tool
     [InlineData("'tool' holds text")]
     [InlineData("fixed number of samples")]
     [InlineData("'scale'")]
-    [InlineData("images")]
+    [InlineData("pictures")]
     [InlineData("Conv, MaxPool")]
     public async Task What_a_header_cannot_hold_is_named_and_no_file_is_written(string named)
     {
