@@ -9,8 +9,8 @@ namespace FlameEdge.Federated.Trees.Growing;
 /// <remarks>
 /// Each sum adds its rows in their order, which gives the same bits for every width of vector. The levels share no sum, so each level may
 /// have a thread of its own.
-/// Most of a round's time goes into adding rows to cells. So many rows are added to the pairs of two features' cells, which halves the
-/// additions. The pairs are folded into their cells once, at the end.
+/// Most of a round's time goes into adding rows to cells. In a long table, a row is added to one sum for the cells of two features,
+/// which halves the additions. These pairs are folded into their cells once, at the end.
 /// </remarks>
 internal sealed class DeviceSums(TreeShape shape)
 {
