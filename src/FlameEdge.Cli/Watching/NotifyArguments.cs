@@ -90,12 +90,18 @@ internal sealed class NotifyArguments
         };
     }
 
-    private static Uri AddressOf(string text) =>
-        WebhookAddress.TryParse(text, out var address)
-            ? address
-            : throw new TopologyException(
+    private static Uri AddressOf(string text)
+    {
+        if (!WebhookAddress.TryParse(text, out var address))
+        {
+            throw new TopologyException(
                 "--notify needs an address that begins with https:// or http://, such as a topic of ntfy with a long random name"
             );
+        }
+
+        ProcessList.Hide(text);
+        return address;
+    }
 
     private static (string Path, Uri Address)? ReadFile(ParseResult parsed, Option<string?> option)
     {

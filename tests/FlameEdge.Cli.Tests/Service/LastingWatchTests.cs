@@ -45,6 +45,28 @@ public sealed class LastingWatchTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "broker")]
+    public async Task The_list_of_processes_does_not_show_the_address_of_the_webhook()
+    {
+        using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
+        var options =
+            $"--notify http://{closed.LocalEndPoint}/{WebhookServer.Secret} --wait --port 0 --broker mqtt://{closed.LocalEndPoint}";
+        var command = $"cd '{_folder.Path}' && echo $$ >pid && exec dotnet '{tool}' watch {options}";
+        await using var watch = RunningProgram.Start("/bin/sh", ["-c", command], RunningProgram.CompileQuickly);
+        await watch.SaidAsync("Page: ");
+
+        var id = await File.ReadAllTextAsync(_folder["pid"], TestContext.Current.CancellationToken);
+        string[] lines =
+        [
+            .. Children().Prepend(id.Trim()).Select(static one => File.ReadAllText($"/proc/{one}/cmdline").Replace('\0', ' ')),
+        ];
+        Assert.Matches(@" --notify \*+ --wait ", lines[0]);
+        Assert.DoesNotContain(WebhookServer.Secret, string.Concat(lines), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_status_ends_a_minute_after_the_last_heartbeat()
     {
         var time = new FakeTimeProvider();
