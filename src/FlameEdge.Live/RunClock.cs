@@ -9,11 +9,12 @@ namespace FlameEdge.Live;
 /// <param name="uptime">The time since the machine's start, with its sleep; null for that of Linux.</param>
 internal sealed class RunClock(TimeProvider system, Func<TimeSpan?>? uptime = null) : TimeProvider
 {
+    /// <summary>A clock that shows a date before this release was never set.</summary>
+    public static readonly DateTimeOffset Released = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
     private static readonly TimeSpan s_leastJump = TimeSpan.FromMinutes(1);
 
-    // A clock that shows a date before this release was never set. Any other clock is trusted after the first hour of a run,
-    // because a virtual machine that was paused jumps too.
-    private static readonly DateTimeOffset s_released = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    // A clock with a later date is trusted after the first hour of a run, because a virtual machine that was paused jumps too.
     private static readonly TimeSpan s_doubted = TimeSpan.FromHours(1);
 
     // Stored times are cut to seconds, and an alarm begins with the window before it.
@@ -76,7 +77,7 @@ internal sealed class RunClock(TimeProvider system, Func<TimeSpan?>? uptime = nu
         {
             var now = system.GetUtcNow();
             var elapsed = system.GetElapsedTime(_start);
-            if ((now - _origin - elapsed).Duration() >= s_leastJump && (elapsed < s_doubted || _origin < s_released))
+            if ((now - _origin - elapsed).Duration() >= s_leastJump && (elapsed < s_doubted || _origin < Released))
             {
                 AddSleep(elapsed);
                 if (now - _origin - elapsed is var jump && jump.Duration() >= s_leastJump)

@@ -249,7 +249,9 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         _partsKept = kept;
         foreach (var (level, count) in _outdated.TakeWhile(_ => deletions.Count < MaxDeletedAtOnce))
         {
-            for (var back = kept; back < Math.Min(Parts, kept + count); back++)
+            // A clock that is not set cannot tell which parts of earlier runs have expired.
+            var expired = _open[level].Number < NumberOf(RunClock.Released) ? 1 : count;
+            for (var back = kept; back < Math.Min(Parts, kept + expired); back++)
             {
                 deletions.Add(new(Collection, KeyOf(level, _open[level].Number - back), null));
             }

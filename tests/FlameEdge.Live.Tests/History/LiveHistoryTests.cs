@@ -67,6 +67,34 @@ public sealed class LiveHistoryTests
             history.AddAsync([("press-1", new(s_start.AddMinutes(10 * part), new float[values.Length], false))], CancellationToken.None);
     }
 
+    [Theory]
+    [InlineData(1970)]
+    [InlineData(2025)]
+    public async Task A_start_with_a_clock_that_is_not_set_costs_a_full_history_at_most_two_parts(int year)
+    {
+        // Ten parts of such rows fit.
+        string[] values = [.. Enumerable.Range(0, 160_000).Select(static value => $"{value}")];
+        var history = new LiveHistory(_state, "presses", values);
+        for (var part = 0; part < 10; part++)
+        {
+            await AddAsync(s_start.AddMinutes(10 * part));
+        }
+
+        history = new(_state, "presses", values);
+        await AddAsync(new(year, 1, 1, 0, 0, 0, TimeSpan.Zero));
+
+        var kept = await new LiveHistory(_state, "presses", values).ReadAsync(
+            "press-1",
+            s_start,
+            s_start.AddMinutes(90),
+            CancellationToken.None
+        );
+        Assert.InRange(kept.Count, 8, 10);
+
+        Task AddAsync(DateTimeOffset time) =>
+            history.AddAsync([("press-1", new(time, new float[values.Length], false))], CancellationToken.None);
+    }
+
     [Fact]
     public async Task A_device_that_is_forgotten_after_a_month_of_silence_leaves_nothing()
     {
