@@ -26,11 +26,13 @@ internal sealed class MqttLiveBoard : ILiveBoard
     private readonly MqttSession _session;
     private readonly HeldRequests _held;
     private readonly StoredRequests? _stored;
+    private readonly LineCuts _cuts;
 
     /// <summary>Loads the stored requests that the agent's last run has not handled.</summary>
-    public MqttLiveBoard(MqttSession session)
+    public MqttLiveBoard(MqttSession session, TimeProvider time)
     {
         _session = session;
+        _cuts = new(time);
         _held = new(session.Logger);
         _stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
         foreach (var request in _stored?.Load(session.Agent) ?? [])
@@ -60,6 +62,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
     {
         var reader = Add(agent, kinds);
         var isRefused = false;
+        string[] bridge = [];
         try
         {
             try
@@ -70,6 +73,12 @@ internal sealed class MqttLiveBoard : ILiveBoard
             {
                 isRefused = true;
                 throw;
+            }
+
+            if (kinds.Any(kind => IsRequest(agent, kind)))
+            {
+                bridge = [AliveTextOf(TopicScheme.Bridge)];
+                bridge = await FollowBridgeAsync(bridge, cancellationToken);
             }
 
             await foreach (var message in reader.Messages.Reader.ReadAllAsync(cancellationToken))
@@ -83,7 +92,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
 
             // Keep the subscriptions to requests, because without them the broker stores no requests for an offline agent.
             var ended = isRefused ? kinds : kinds.Where(kind => !IsRequest(agent, kind));
-            await _session.Control.UnsubscribeAsync(FiltersOf(agent, ended), CancellationToken.None);
+            await _session.Control.UnsubscribeAsync([.. FiltersOf(agent, ended), .. bridge], CancellationToken.None);
         }
     }
 
@@ -99,10 +108,12 @@ internal sealed class MqttLiveBoard : ILiveBoard
         var isRequest = !message.Retain && IsRequest(topic.Agent, topic.Kind);
 
         // Copy the payload, because the client reuses its buffer.
-        LiveMessage Copy() => new(topic, message.Payload.ToArray()) { IsRetained = message.Retain };
+        LiveMessage Copy() => new(topic, message.Payload.ToArray()) { IsRetained = message.Retain, LongestWait = _cuts.LongestWait };
 
         lock (_gate)
         {
+            NoteCut();
+
             // The connection acknowledges a message only after this call, so a request is always stored at the broker or on disk.
             var taken = isRequest ? _stored?.Add(Copy()) : null;
             var wanting = _readers.FindAll(reader => reader.Wants(topic));
@@ -115,6 +126,43 @@ internal sealed class MqttLiveBoard : ILiveBoard
             {
                 _held.Add(taken ?? Copy());
             }
+        }
+    }
+
+    /// <summary>Notes the end of a cut while the connection is restored. A broker sends stored requests before that is complete.</summary>
+    public void NoteCut()
+    {
+        lock (_gate)
+        {
+            if (!_session.Control.IsConnected && !_session.Options.IsCluster)
+            {
+                _cuts.End(_session.Control.Lasted);
+            }
+        }
+    }
+
+    /// <inheritdoc cref="LineCuts.TakeBridge"/>
+    public void TakeBridge(ReadOnlySpan<byte> sign)
+    {
+        lock (_gate)
+        {
+            _cuts.TakeBridge(sign);
+        }
+    }
+
+    // Returns the filters that stay in use.
+    private async Task<string[]> FollowBridgeAsync(string[] filters, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _session.Control.SubscribeAsync(filters, cancellationToken);
+            return filters;
+        }
+        catch (ChannelException)
+        {
+            // Commands must also work with rights that leave out this topic.
+            await _session.Control.UnsubscribeAsync(filters, CancellationToken.None);
+            return [];
         }
     }
 

@@ -123,7 +123,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         Board = new MqttBulletin(this, _signer, time);
         _obstacles = new(Control, Bulk, _channels);
         Own = new MqttTopicFeed(Bulk, "notices");
-        _live = new MqttLiveBoard(this);
+        _live = new MqttLiveBoard(this, time);
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
         _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes);
         _review = options.IsVisit ? StartReview() : null;
@@ -437,6 +437,8 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     private void OnControlConnecting()
     {
+        _live.NoteCut();
+
         // A broker ends a silent connection after one and a half times the keep-alive. A cluster's node may die with the last wills.
         _review?.Connecting();
         _router.Facts?.Begin(Control.Newest?.Number ?? 0, wasAwayLong: !_options.IsCluster && Control.Lasted >= 2 * _options.KeepAlive);

@@ -178,7 +178,7 @@ internal static class TopicList
         },
         new(s_scheme.Alive(TopicScheme.Bridge), IsRetained: true, "a site's broker", "the agents at that site")
         {
-            Text = "any text; it shows that the broker is behind a [bridge](../protocol.md#behind-a-bridge)",
+            Text = "any text, and `0` during a cut; it shows that the broker is behind a [bridge](../protocol.md#behind-a-bridge)",
         },
         new(
             s_scheme.Data(Endpoint("{channel}"), s_receiver, new("{worker}")),

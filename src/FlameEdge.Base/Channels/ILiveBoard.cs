@@ -124,6 +124,9 @@ internal sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload
     /// <summary>True for an answer or a command that was sent before the agent's monitors listened.</summary>
     internal bool IsLate { get; init; }
 
+    /// <summary>For a request that arrives just after a cut of the agent's line, the time since that cut began; otherwise zero.</summary>
+    internal TimeSpan LongestWait { get; init; }
+
     /// <summary>For a request from the sensors' broker, the board on which to reply; otherwise null.</summary>
     internal ILiveBoard? Site { get; init; }
 

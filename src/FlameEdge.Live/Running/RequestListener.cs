@@ -104,7 +104,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
             forbidden is not null ? forbidden
             : by is not null && !PersonName.IsValid(by) ? PersonName.Form
             : !isDiscard ? Pass(message, bare, by)
-            : message.IsLate ? "other rows may have been set aside since the command was sent; send it again"
+            : LateRequests.MayBeOld(message) ? "other rows may have been set aside since the command was sent; send it again"
             : await DiscardAsync(message.Topic.Dataset, cancellationToken);
         if (why is not null)
         {
@@ -128,10 +128,10 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
 
         if (topic.Kind == LiveKind.Answer)
         {
-            return monitor.Requests.Answer(topic.Device, message.IsLate ? _late.Answer(text) : text);
+            return monitor.Requests.Answer(topic.Device, _late.Answer(message, text, host.Time.GetUtcNow()));
         }
 
-        var (command, why) = message.IsLate ? _late.Command(text) : (text, null);
+        var (command, why) = _late.Command(message, text);
         return command is null ? why : monitor.Requests.Command(topic.Device, command, by);
     }
 }

@@ -53,6 +53,7 @@ internal sealed class MessageRouter(
                 TakeNote(here, message);
                 break;
             case AliveTopic alive when alive.Agent == TopicScheme.Bridge:
+                live.TakeBridge(message.Payload.ToArray());
                 TakeBridge(!message.Payload.IsEmpty);
                 break;
             case AliveTopic alive:

@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Channels;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 using static FlameEdge.Cli.Tests.Fleet.BridgedSite;
@@ -52,6 +53,39 @@ public sealed class BridgeCutTests : IDisposable
     }
 
     [Fact]
+    public async Task A_command_that_has_waited_arrives_with_the_length_of_the_cut()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var site = await StartAsync(fleet);
+        await using var local = await VisitAsync(site.Broker);
+        await using var person = await VisitAsync(fleet);
+        var time = new SkippingClock();
+        var options = new MqttOptions { Broker = new(UrlOf(site.Broker)), PostsState = true };
+        await using var agent = await MqttSession.ConnectAsync(options, new("gw-1"), time: time, cancellationToken: Stop);
+        await using var commands = agent.Live.WatchAsync(agent.Agent, [LiveKind.Command], Stop).GetAsyncEnumerator(Stop);
+        await Eventually.RepeatAsync(() => SendAsync(person, $"{Ovens}/oven-1/command", "test"), until: WaitOfAsync("test"));
+
+        site.Line.Cut(staysDown: true);
+        await UntilAsync(local, "flameedge/fleet/_bridge/alive", "0");
+        await Eventually.RepeatAsync(() => SendAsync(local, $"{Ovens}/oven-1/command", "resume"), until: WaitOfAsync("resume"));
+        await SendAsync(person, $"{Ovens}/oven-1/command", "pause 8h");
+        time.Skip(TimeSpan.FromHours(5));
+        site.Line.Restore();
+
+        Assert.InRange((await WaitOfAsync("pause 8h").WaitAsync(Eventually.Limit, Stop)).TotalHours, 5, 6);
+
+        async Task<TimeSpan> WaitOfAsync(string command)
+        {
+            do
+            {
+                Assert.True(await commands.MoveNextAsync());
+            } while (Encoding.UTF8.GetString(commands.Current.Payload.Span) != command);
+
+            return commands.Current.LongestWait;
+        }
+    }
+
+    [Fact]
     public async Task An_alarm_that_begins_late_in_a_cut_reaches_the_fleet()
     {
         await using var fleet = await StartFleetAsync();
@@ -87,5 +121,15 @@ public sealed class BridgeCutTests : IDisposable
     {
         File.WriteAllText(_folder["agent.json"], Configuration);
         return new("gw-1", UrlOf(site.Broker), _folder["state"], _folder["data"], _log, "--config", _folder["agent.json"]);
+    }
+
+    // The real clock, whose timers do not notice the time that is skipped.
+    private sealed class SkippingClock : TimeProvider
+    {
+        private long _skipped;
+
+        public void Skip(TimeSpan length) => Interlocked.Add(ref _skipped, (long)length.TotalSeconds * TimestampFrequency);
+
+        public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _skipped);
     }
 }

@@ -10,6 +10,7 @@ namespace FlameEdge.Tests.Live.Answers;
 public sealed class LateRequestTests
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly LiveMessage s_request = new(new(new("gw"), "presses", "press-1", LiveKind.Command), default);
 
     [Theory]
     [InlineData("worn", new[] { 10f })]
@@ -24,7 +25,9 @@ public sealed class LateRequestTests
         var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
         await played.PlayAsync(s_minute, s_minute, ("press-1", () => [99, 0]));
 
-        Assert.Null(played.Monitor.Requests.Answer("press-1", late.Answer(text)));
+        Assert.Null(
+            played.Monitor.Requests.Answer("press-1", late.Answer(s_request with { IsLate = true }, text, played.Time.GetUtcNow()))
+        );
         await played.PlayAsync(s_minute, s_minute);
 
         Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
@@ -33,6 +36,7 @@ public sealed class LateRequestTests
     [Theory]
     [InlineData(9, "pause 5m", "pause 5m", false)]
     [InlineData(70, "pause 8h", "pause 25200s", false)]
+    [InlineData(70, "pause 8h covered", "pause 25200s covered", false)]
     [InlineData(70, "pause 1h", null, true)]
     [InlineData(70, "resume", "resume", false)]
     [InlineData(70, "pause soon", "pause soon", false)]
@@ -42,9 +46,40 @@ public sealed class LateRequestTests
     {
         var stopped = new DateTimeOffset(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
 
-        var (text, why) = new LateRequests(stopped, stopped.AddMinutes(minutesAway)).Command(sent);
+        var (text, why) = new LateRequests(stopped, stopped.AddMinutes(minutesAway)).Command(s_request with { IsLate = true }, sent);
 
         Assert.Equal((done, isRefused), (text, why is not null));
+    }
+
+    [Theory]
+    [InlineData(0, "pause 8h", "pause 8h")]
+    [InlineData(70, "pause 8h", "pause 25200s")]
+    [InlineData(600, "pause 8h", null)]
+    [InlineData(600, "history 8h a1", "history 8h a1")]
+    public void That_holds_for_a_cut_during_which_the_agent_has_run(int minutesCut, string sent, string? done)
+    {
+        var late = new LateRequests(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddDays(3));
+
+        var (text, why) = late.Command(s_request with { LongestWait = minutesCut * s_minute }, sent);
+
+        Assert.Equal((done, done is null), (text, why is not null));
+    }
+
+    [Theory]
+    [InlineData("worn", new[] { 10f })]
+    [InlineData("""{"from":"2026-03-02T00:29:30Z","class":"worn"}""", new[] { 30f })]
+    public async Task An_answer_that_arrives_after_a_cut_is_about_the_time_before_it_unless_it_names_another(string text, float[] labelled)
+    {
+        var played = Played("worn");
+        var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
+        var minute = 0;
+        await played.PlayAsync(30 * s_minute, s_minute, ("press-1", () => [++minute, 0]));
+
+        var request = s_request with { LongestWait = 19.5 * s_minute };
+        Assert.Null(played.Monitor.Requests.Answer("press-1", late.Answer(request, text, played.Time.GetUtcNow())));
+        await played.PlayAsync(s_minute, s_minute);
+
+        Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
     }
 
     [Theory]
