@@ -20,6 +20,8 @@ public sealed record LiveAlarmEnd(string Reason, string Text)
 
     internal static LiveAlarmEnd Accepted(string change) => new("accepted", change);
 
+    internal static LiveAlarmEnd Unchecked(string why) => new("unchecked", why);
+
     internal static LiveAlarmEnd Answered(string answer) => new("answered", $"a person has answered '{answer}'");
 
     internal static LiveAlarmEnd Removed(string text) => new("removed", text);

@@ -33,6 +33,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     private readonly TimeSpan _slowFrom = settings.RaiseAfter * SlowPart;
     private int _windowsAbove;
     private bool _isResting;
+    private bool _isTakenBack;
 
     /// <summary>Owns the checks that learn once a day; null if none is chosen.</summary>
     public LevelKeeper? Levels { get; set; }
@@ -76,6 +77,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         _ofLimit[(int)Check.Range] = ofRange ?? double.NaN;
         _windowsAbove = ofRange > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
         _isResting = moment.Has(WindowFacts.Resting);
+        _isTakenBack &= ofRange > 1;
         if (settings.Checks.Has(Check.Week) && !moment.Has(WindowFacts.Wandering))
         {
             ExcuseHabit(moment);
@@ -86,6 +88,9 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
             HoldBackSmall(moment.Age);
         }
     }
+
+    /// <summary>Lets <c>range</c> alone find a level that people have rejected. The other checks may have forgotten the old one.</summary>
+    public void TakeBack() => _isTakenBack = true;
 
     /// <summary>Discards the last window's scores. If a window is given, <c>range</c> judges it again.</summary>
     public void Review(ReadOnlySpan<float> window)
@@ -172,7 +177,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
 
         // A fault that returns after a rest has lasted. The other checks may have learned it, and cannot confirm it then.
         var hasReturned = _isResting && _ofLimit[(int)Check.Range] > UsualBehaviour.GrossLimits;
-        if (!IsSlow || Daily is null || alarms.IsOn || HasLastingShift || isBetweenModes || hasReturned)
+        if (!IsSlow || Daily is null || alarms.IsOn || HasLastingShift || isBetweenModes || hasReturned || _isTakenBack)
         {
             return true;
         }

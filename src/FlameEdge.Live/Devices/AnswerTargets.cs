@@ -32,11 +32,13 @@ internal sealed class AnswerTargets(
     /// <inheritdoc cref="AlarmPeriods.Behaviour"/>
     public AlarmPeriod? Behaviour => periods.Behaviour;
 
-    /// <summary>True without an open question, or if it is too old: a day, or a week for an accepted level.</summary>
-    public bool CanBeAsked(DateTimeOffset utc) => Question is not { Text: var open } || (utc - open.Time).Duration() >= LifeOf(open);
+    /// <summary>True without an open question, or if it is too old: a day, or a week for an accepted level that is gone.</summary>
+    public bool CanBeAsked(DateTimeOffset utc) =>
+        Question is not { Text: var open } || ((utc - open.Time).Duration() >= LifeOf(open) && !acceptance.StillHolds(open));
 
-    /// <summary>When the open question may be replaced; null without one.</summary>
-    public DateTimeOffset? QuestionExpiresAt => Question is { Text: var open } ? open.Time + LifeOf(open) : null;
+    /// <summary>When the open question may be replaced; null without one, and while its accepted level lasts.</summary>
+    public DateTimeOffset? QuestionExpiresAt =>
+        Question is { Text: var open } && !acceptance.StillHolds(open) ? open.Time + LifeOf(open) : null;
 
     /// <summary>Takes the newest window.</summary>
     public void Add(HistoryRow row)

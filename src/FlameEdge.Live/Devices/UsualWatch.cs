@@ -328,6 +328,7 @@ internal sealed class UsualWatch
     {
         _usual.Restore(modes);
         _detector.Levels?.TakeBack();
+        _detector.Rule.TakeBack();
     }
 
     /// <summary>Returns the period of an accepted level that has just lapsed, once; otherwise null.</summary>

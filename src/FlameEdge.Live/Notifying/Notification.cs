@@ -50,13 +50,17 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     [JsonIgnore]
     public int Count => Contents?.Messages ?? 1;
 
+    /// <summary>True if time has ended the alarm, so its fault may still be there.</summary>
+    [JsonIgnore]
+    public bool IsEndedByTime => Reason is "accepted" or "unchecked";
+
     /// <summary>How loud a phone should be.</summary>
     [JsonIgnore]
     public Urgency Urgency =>
         Contents?.Urgency
         ?? State switch
         {
-            Ended or Resumed when Skipped == 0 => Urgency.Low,
+            Ended or Resumed when Skipped == 0 && !IsEndedByTime => Urgency.Low,
             Began or Changed or Reminder when Alarm.Causes.Any(static cause => cause.Severity == AlarmWords.Major) => Urgency.High,
             _ => Urgency.Usual,
         };

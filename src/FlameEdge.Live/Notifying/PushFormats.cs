@@ -58,7 +58,7 @@ internal static class PushFormats
     {
         var what = message.State switch
         {
-            Notification.Ended => "Ended",
+            Notification.Ended => message.IsEndedByTime ? "Please check" : "Ended",
             Notification.Resumed => "Alarm goes on",
             Notification.Missed => "Short alarm",
             Notification.Reminder => "Not acknowledged",

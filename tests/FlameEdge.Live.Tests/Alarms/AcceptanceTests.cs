@@ -43,6 +43,25 @@ public sealed class AcceptanceTests
     }
 
     [Theory]
+    [InlineData(9, false)]
+    [InlineData(24, true)]
+    public async Task The_question_about_a_thawed_freezer_stays_until_an_answer_or_the_repair(int daysThawed, bool isAnswered)
+    {
+        await PlayAsync(10, Cycle);
+        await PlayAsync(daysThawed - 0.5, static _ => 21);
+        await _agent.StartAsync();
+        await PlayAsync(0.5, static _ => 21);
+        Assert.True(_agent.Shown("a") is { Alarm: false, Question: not null });
+
+        Assert.Null(isAnswered ? _agent.Monitor.Requests.Answer("a", "unusual") : null);
+        await PlayAsync(9, days => isAnswered ? 21 : Cycle(days));
+        Assert.Equal(isAnswered, _agent.Alarm("a") is not null);
+        Assert.Null(_agent.Shown("a")?.Question);
+
+        static double Cycle(double days) => -20 + (4 * Math.Sin(2 * Math.PI * 7 * days));
+    }
+
+    [Theory]
     [InlineData("unusual", 0)]
     [InlineData(null, 1)]
     public async Task What_a_person_or_the_device_calls_a_fault_is_never_accepted(string? answer, int trip)

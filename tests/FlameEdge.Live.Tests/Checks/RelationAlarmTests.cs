@@ -33,7 +33,7 @@ public sealed class RelationAlarmTests
 
         _gear.Fault = static _ => { };
         await _gear.RunAsync(6 * Hour);
-        Assert.Null(_gear.Alarm);
+        Assert.True(_gear.Agent.Shown("a") is { Alarm: false, Ended: null });
         await _gear.RunAsync(5 * Day);
 
         Assert.Single(_gear.Agent.Raised);
@@ -53,6 +53,7 @@ public sealed class RelationAlarmTests
         await _gear.RunAsync(13 * Day);
 
         Assert.Equal(isConfirmed, _gear.Alarm is not null);
+        Assert.Equal(isConfirmed ? null : "unchecked", _gear.Agent.Shown("a")?.Ended?.Reason);
         Assert.Single(_gear.Agent.Raised);
     }
 

@@ -138,6 +138,18 @@ public sealed class WebhookFormatTests
     }
 
     [Theory]
+    [InlineData("accepted", "Please check: a", 5)]
+    [InlineData("unchecked", "Please check: a", 5)]
+    [InlineData("repaired", "Ended: a", 2)]
+    public async Task An_alarm_that_time_has_ended_is_no_quiet_all_clear(string reason, string title, int priority)
+    {
+        using var json = JsonDocument.Parse((await SendAsync("gotify", Message("a") with { State = "ended", Reason = reason })).Body);
+
+        Assert.Equal(title, json.RootElement.GetProperty("title").GetString());
+        Assert.Equal(priority, json.RootElement.GetProperty("priority").GetInt32());
+    }
+
+    [Theory]
     [InlineData("discord", "content", '*', 2000)]
     [InlineData("slack", "text", '&', 3000)]
     public async Task A_long_summary_keeps_its_count_within_the_limit_of_a_chat(string format, string key, char letter, int limit)

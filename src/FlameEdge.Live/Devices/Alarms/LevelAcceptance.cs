@@ -152,7 +152,15 @@ internal sealed class LevelAcceptance(
         usual.Settled is { } drift ? Accept(cause, drift, drift.Is, utc)
         : HasStayed(cause) && utc - cause.Time > terms.Detector.Hour * 2
             ? Accept(cause, cause.Because[0], usual.ValueOf(cause.Because[0].Value), utc)
+        : MayHaveLearned(cause, utc)
+            ? LiveAlarmEnd.Unchecked("the check has learned from this alarm's days, so the change may still be there")
         : null;
+
+    /// <summary>True if a question is about the last accepted level, and its value has not returned to its former range.</summary>
+    public bool StillHolds(LiveQuestion question) =>
+        question.Id == Last?.Id
+        && question.Because is [{ Expected: null } reason, ..]
+        && (usual.ValueOf(reason.Value) is not { } now || IsOutside(reason with { Is = now }));
 
     /// <summary>True if the value that raised an alarm is still at that level.</summary>
     public bool HasStayed(LiveAlarm cause) =>
@@ -192,6 +200,10 @@ internal sealed class LevelAcceptance(
     }
 
     private static bool Overlaps(UnusualSeries series, GivenAnswer answer) => answer.From <= series.To && answer.To >= series.From;
+
+    // The check 'relation' learns at the end of each day, also in its own alarm, and keeps no earlier model to compare with.
+    private bool MayHaveLearned(LiveAlarm cause, DateTimeOffset utc) =>
+        cause.Because is [{ Check: "relation" }, ..] && Series is not { IsFault: true } && utc - cause.Time > terms.Detector.Day;
 
     // Gross alarms are one change only if they follow each other closely, or come at the same time of each working day.
     private bool IsDaily(UnusualSeries series, DateTimeOffset begin)

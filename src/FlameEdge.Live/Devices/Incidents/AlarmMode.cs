@@ -38,7 +38,7 @@ internal sealed class AlarmMode(UsualWatch usual, StateWatch states, ModeMark? s
     /// <summary>The end of a cause whose mode has not come back; otherwise null.</summary>
     public LiveAlarmEnd? Overdue =>
         Mark?.AwaySeconds >= s_longestRest.TotalSeconds
-            ? new("unchecked", $"the mode in which it began has not come back for {TimeWords.Of(s_longestRest)}")
+            ? LiveAlarmEnd.Unchecked($"the mode in which it began has not come back for {TimeWords.Of(s_longestRest)}")
             : null;
 
     /// <summary>The time without a window that counts as a rest.</summary>
