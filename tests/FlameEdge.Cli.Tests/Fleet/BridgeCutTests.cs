@@ -2,6 +2,7 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 using static FlameEdge.Cli.Tests.Fleet.BridgedSite;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -63,26 +64,37 @@ public sealed class BridgeCutTests : IDisposable
         var options = new MqttOptions { Broker = new(UrlOf(site.Broker)), PostsState = true };
         await using var agent = await MqttSession.ConnectAsync(options, new("gw-1"), time: time, cancellationToken: Stop);
         await using var commands = agent.Live.WatchAsync(agent.Agent, [LiveKind.Command], Stop).GetAsyncEnumerator(Stop);
-        await Eventually.RepeatAsync(() => SendAsync(person, $"{Ovens}/oven-1/command", "test"), until: WaitOfAsync("test"));
+        await Eventually.RepeatAsync(() => SendAsync(person, $"{Ovens}/oven-1/command", "test"), until: WaitOfAsync(commands, "test"));
 
         site.Line.Cut(staysDown: true);
         await UntilAsync(local, "flameedge/fleet/_bridge/alive", "0");
-        await Eventually.RepeatAsync(() => SendAsync(local, $"{Ovens}/oven-1/command", "resume"), until: WaitOfAsync("resume"));
+        await Eventually.RepeatAsync(() => SendAsync(local, $"{Ovens}/oven-1/command", "resume"), until: WaitOfAsync(commands, "resume"));
         await SendAsync(person, $"{Ovens}/oven-1/command", "pause 8h");
         time.Skip(TimeSpan.FromHours(5));
         site.Line.Restore();
 
-        Assert.InRange((await WaitOfAsync("pause 8h").WaitAsync(Eventually.Limit, Stop)).TotalHours, 5, 6);
+        Assert.InRange((await WaitOfAsync(commands, "pause 8h").WaitAsync(Eventually.Limit, Stop)).TotalHours, 5, 6);
+    }
 
-        async Task<TimeSpan> WaitOfAsync(string command)
-        {
-            do
-            {
-                Assert.True(await commands.MoveNextAsync());
-            } while (Encoding.UTF8.GetString(commands.Current.Payload.Span) != command);
+    [Fact]
+    public async Task That_holds_for_a_cut_of_the_agents_own_connection()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var line = new TcpProxy(() => fleet.Port);
+        await using var person = await VisitAsync(fleet);
+        var time = new SkippingClock();
+        var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}"), PostsState = true };
+        await using var agent = await MqttSession.ConnectAsync(options, new("gw-1"), time: time, cancellationToken: Stop);
+        await using var commands = agent.Live.WatchAsync(agent.Agent, [LiveKind.Command], Stop).GetAsyncEnumerator(Stop);
+        await Eventually.RepeatAsync(() => SendAsync(person, $"{Ovens}/oven-1/command", "test"), until: WaitOfAsync(commands, "test"));
 
-            return commands.Current.LongestWait;
-        }
+        line.Cut(staysDown: true);
+        await Eventually.HoldsAsync(() => !agent.Control.IsConnected);
+        await SendAsync(person, $"{Ovens}/oven-1/command", "pause 1h");
+        time.Skip(TimeSpan.FromMinutes(40));
+        line.Restore();
+
+        Assert.InRange((await WaitOfAsync(commands, "pause 1h").WaitAsync(Eventually.Limit, Stop)).TotalMinutes, 40, 50);
     }
 
     [Fact]
@@ -102,6 +114,16 @@ public sealed class BridgeCutTests : IDisposable
         site.Line.Restore();
 
         await UntilAsync(person, $"{Ovens}/oven-1/alarm", "heat");
+    }
+
+    private static async Task<TimeSpan> WaitOfAsync(IAsyncEnumerator<LiveMessage> commands, string command)
+    {
+        do
+        {
+            Assert.True(await commands.MoveNextAsync());
+        } while (Encoding.UTF8.GetString(commands.Current.Payload.Span) != command);
+
+        return commands.Current.LongestWait;
     }
 
     private static Task SendAsync(MqttSession client, string topic, string text) =>
