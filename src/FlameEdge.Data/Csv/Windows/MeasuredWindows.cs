@@ -58,7 +58,7 @@ internal sealed class MeasuredWindows
     /// <summary>The windows in parts of this length.</summary>
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
     public IEnumerable<IMeasuredRows> Parts(IMeasuredRows file, int windows) =>
-        Windows().Chunk(windows).Select(some => new WindowRows(file, some, PlaceOf));
+        Windows().Chunk(windows).Select(some => new WindowsPart(file, some, PlaceOf));
 
     private int PlaceOf(string column) => Array.IndexOf(_numbers, _table.Numbers(column)?.Name);
 

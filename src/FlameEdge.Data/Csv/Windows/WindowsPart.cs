@@ -6,7 +6,7 @@ namespace FlameEdge.Data.Csv.Windows;
 /// <summary>Some windows of a file as the rows of a model. Each has the cells and the class of its last sample.</summary>
 /// <param name="file">The whole file.</param>
 /// <param name="placeOf">The place of a column in <see cref="CutWindow.Last"/>; -1 if it holds no numbers.</param>
-internal sealed class WindowRows(IMeasuredRows file, CutWindow[] windows, Func<string, int> placeOf) : IMeasuredRows
+internal sealed class WindowsPart(IMeasuredRows file, CutWindow[] windows, Func<string, int> placeOf) : IMeasuredRows
 {
     /// <inheritdoc/>
     public string Name => file.Name;
