@@ -9,8 +9,8 @@ namespace FlameEdge.Data;
 /// </remarks>
 internal sealed class FailedReadSearch
 {
-    // So many far values are a state of the machine.
-    private const int RowsOfState = 5;
+    /// <summary>So many far values are a state of the machine.</summary>
+    public const int RowsOfState = 5;
 
     // A code in a larger share of the rows has a meaning, such as 999 for "never". A full-scale number never has one.
     private const double MostShareOfCode = 0.25;

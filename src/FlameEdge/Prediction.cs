@@ -6,11 +6,12 @@ namespace FlameEdge;
 /// <summary>What a model predicts for a row.</summary>
 /// <param name="Class">
 /// The most probable class, a favored rare one, or the choice of thresholds. Null if the model predicts values, or if a value is missing
-/// and has no replacement.
+/// and has no replacement, or is a failed read such as 65535.
 /// </param>
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
 /// <param name="Values">
-/// The measured values by column name, each in its own unit, or NaN if an input is missing. Empty if the model predicts classes.
+/// The measured values by column name, each in its own unit, or NaN if an input is missing or a failed read. Empty if the model
+/// predicts classes.
 /// </param>
 /// <param name="Probabilities">
 /// The probability of each class, in the order of <see cref="Classes"/>; empty from models of measured values.

@@ -60,7 +60,65 @@ public class ModelPredictTests : Tool
             """.ReplaceLineEndings("\n"),
             output
         );
-        Assert.Equal("", error);
+        Assert.Equal(
+            $"warning: values are missing: 'pressure' at {rows}:5. "
+                + "These predictions rest on the other columns, and may be wrong even at a high confidence.",
+            error.TrimEnd()
+        );
+    }
+
+    [Theory]
+    [InlineData("65535")]
+    [InlineData("-9999")]
+    [InlineData("999.9")]
+    [InlineData("3276.7")]
+    [InlineData("3E+20")]
+    public async Task A_row_with_a_failed_read_gets_no_class_and_is_named(string code)
+    {
+        var rows = Write("new.csv", $"temperature,pressure\n62.5,999\n{code},1000\n{code},1000\n");
+
+        var (_, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), rows);
+
+        Assert.Equal(["62.5,999,worn,0.7311", $"{code},1000,,", $"{code},1000,,"], output.TrimEnd().Split('\n')[1..]);
+        Assert.Equal(
+            $"warning: rows with a failed read get no prediction: 'temperature' in 2 rows, first at {rows}:3 with {code}. "
+                + "To predict from the other columns, leave such cells empty.",
+            error.TrimEnd()
+        );
+    }
+
+    [Theory]
+    [InlineData("412", false, 0)] // No logger's code.
+    [InlineData("65535", true, 0)] // The model may know it as a class.
+    [InlineData("999", false, 1_000_000)] // Five of the learned rows may have had it.
+    public async Task A_far_value_that_may_be_real_gets_a_class_and_is_named(string value, bool hasFailedReads, long learned)
+    {
+        var rows = Write("new.csv", $"temperature,pressure\n62.5,999\n{value},1000\n");
+        var model = PredictorOf(s_press with { HasFailedReads = hasFailedReads, Rows = learned });
+
+        var (_, output, error) = await RunAsync("model", "predict", model, rows);
+
+        Assert.Contains($"{value},1000,worn,", output, StringComparison.Ordinal);
+        Assert.Contains($"usual for the model: 'temperature' at {rows}:3 with {value}.", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_library_names_no_class_for_a_failed_read_and_a_monitor_keeps_a_saturated_value()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var path = PredictorOf(s_press);
+        using var model = FlameEdgeModel.Open(path);
+        using var predictor = Predictor.Open(path);
+        using var live = LiveClassifier.OpenerWith([])(await File.ReadAllBytesAsync(path, token), "m", ["temperature", "pressure"], []);
+
+        var ofFile = await model.PredictAsync(Write("new.csv", "temperature,pressure\n70,65535\n"), token).SingleAsync(token);
+
+        Assert.Null(ofFile.Class);
+        Assert.Null(
+            model.Predict(new Dictionary<string, object?>(StringComparer.Ordinal) { ["temperature"] = 70, ["pressure"] = 65535 }).Class
+        );
+        Assert.Equal([1, -1, 0], predictor.Predict(new(3, [70, 1000, 70, 65535, 50, 1000], [])).Select(static one => one.Index));
+        Assert.Equal("worn", live.Classify([32767, 1000])?.Class);
     }
 
     [Fact]

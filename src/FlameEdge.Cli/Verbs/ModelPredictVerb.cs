@@ -99,6 +99,7 @@ internal static class ModelPredictVerb
 
     private static void WriteTotals(TextWriter error, FilePrediction prediction)
     {
+        WriteLines(error, prediction.CellWarnings);
         WriteLines(error, new[] { prediction.Gaps, prediction.WithoutHistory, prediction.Unusual, prediction.NotTested }.OfType<string>());
         if (prediction.Matrix is { } matrix)
         {

@@ -60,6 +60,7 @@ internal sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         }
 
         var predictor = Predictor.Open(PredictorFile.Parse(content, name), name, engines);
+        predictor.TakesAllValues = true;
         try
         {
             if (predictor.Description.Shape is not null)

@@ -108,6 +108,12 @@ public sealed class Predictor : IDisposable
     /// <summary>The number of outputs for a row: one for each of <see cref="Labels"/>, or else of <see cref="Classes"/>.</summary>
     internal int OutputCount => Labels.Count > 0 ? Labels.Count : Classes.Count;
 
+    /// <summary>Finds the failed reads in a row.</summary>
+    internal FarValues FarValues => field ??= new(Description);
+
+    /// <summary>True for a monitor, whose telemetry has removed the failed reads. It keeps the values of a saturated sensor.</summary>
+    internal bool TakesAllValues { get; set; }
+
     /// <summary>Opens a <c>predictor.onnx</c> file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path), []);
@@ -141,7 +147,7 @@ public sealed class Predictor : IDisposable
 
     /// <summary>
     /// Predicts the class of each row and the probabilities of all classes, as [rows, <see cref="Classes"/>]. The probabilities are NaN if
-    /// a value is missing and the model has no replacement.
+    /// a value is missing and the model has no replacement, or if it is a failed read such as 65535.
     /// </summary>
     /// <inheritdoc cref="Predict(MeasuredRows)"/>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows, out float[] probabilities)
@@ -165,7 +171,8 @@ public sealed class Predictor : IDisposable
 
     /// <summary>Predicts the measured values of each row.</summary>
     /// <returns>
-    /// [rows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.
+    /// [rows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it, or if it
+    /// is a failed read such as 65535.
     /// </returns>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
     /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or its labels do not match its outputs.</exception>
@@ -220,6 +227,7 @@ public sealed class Predictor : IDisposable
         try
         {
             Finish(run.Run(_options, _output, numbers, texts), rows: 1, outputs);
+            BlankFailedReads(numbers, rows: 1, outputs);
         }
         catch (OnnxRuntimeException error)
         {
@@ -259,12 +267,30 @@ public sealed class Predictor : IDisposable
             using var results = _session.Run(_options, inputs.Values, names);
             var outputs = new float[rows.Count * OutputCount];
             Finish(results[0], rows.Count, outputs);
+            BlankFailedReads(rows.Numbers, rows.Count, outputs);
             maps = names.Length > 1 ? MapsOf(results[1], rows.Count) : [];
             return outputs;
         }
         catch (OnnxRuntimeException error)
         {
             throw CannotRun(error);
+        }
+    }
+
+    private void BlankFailedReads(ReadOnlySpan<float> numbers, int rows, Span<float> outputs)
+    {
+        if (TakesAllValues || !FarValues.RefusesFailedReads)
+        {
+            return;
+        }
+
+        var width = numbers.Length / rows;
+        for (var row = 0; row < rows; row++)
+        {
+            if (FarValues.FailedIn(numbers.Slice(row * width, width)) >= 0)
+            {
+                outputs.Slice(row * OutputCount, OutputCount).Fill(float.NaN);
+            }
         }
     }
 

@@ -38,6 +38,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
     private string? _firstGap;
     private string? _remedy;
 
+    private readonly DoubtfulCells _doubtful = new(predictor);
     private readonly OlderValues _older = new(predictor);
     private readonly int[] _history = ChangeFeatures.PlacesOf(predictor.Description);
 
@@ -63,6 +64,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
             ? null
             : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. "
                 + (_remedy ?? "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.");
+
+    /// <summary>Warnings about failed reads, far values and missing values, after all rows are read.</summary>
+    public IEnumerable<string> CellWarnings => _doubtful.Warnings;
 
     /// <summary>How many rows are above an autoencoder's limit, after all rows are read. Null for other models.</summary>
     public string? UnusualRows =>
@@ -190,12 +194,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
                     _remedy ??= _firstGap is null ? OlderValues.RemedyFor(lacking) : null;
                     _firstGap ??= $"{part.Place(first + at)}: the file has no value for '{Excerpt.Of(lacking)}'";
                 }
-                else if (Array.Exists(own, float.IsNaN))
-                {
-                    _gaps++;
-                    _firstGap ??= $"{part.Place(first + at)}: {ReasonOf(rows, at)}";
-                }
-                else if (HasValues(part, first + at))
+                else if (Examine(part, first, rows, at, isPredicted: !Array.Exists(own, float.IsNaN)) && HasValues(part, first + at))
                 {
                     _scored++;
                     // The file has measured values, so errors is not null.
@@ -253,12 +252,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
             {
                 var own = probabilities.AsMemory(at * predictor.Classes.Count, predictor.Classes.Count);
                 var prediction = thresholds?.Choose(own.Span) ?? predictions[at];
-                if (prediction.Index < 0)
-                {
-                    _gaps++;
-                    _firstGap ??= $"{part.Place(first + at)}: {ReasonOf(rows, at)}";
-                }
-                else if (part.LabelOf(first + at) is >= 0 and var label)
+                if (Examine(part, first, rows, at, isPredicted: prediction.Index >= 0) && part.LabelOf(first + at) is >= 0 and var label)
                 {
                     _scored++;
                     _score.Add(label, prediction.Index);
@@ -271,6 +265,24 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
                 };
             }
         }
+    }
+
+    // Notes what is wrong with a row's values, and returns isPredicted.
+    private bool Examine(IMeasuredRows part, int first, MeasuredRows rows, int at, bool isPredicted)
+    {
+        var width = rows.Numbers.Length / rows.Count;
+        var numbers = rows.Numbers.AsMemory(at * width, width);
+        if (isPredicted)
+        {
+            _doubtful.AddPredicted(part, first + at, numbers);
+        }
+        else if (!_doubtful.AddFailed(part, first + at, numbers))
+        {
+            _gaps++;
+            _firstGap ??= $"{part.Place(first + at)}: {ReasonOf(rows, at)}";
+        }
+
+        return isPredicted;
     }
 
     private string ReasonOf(MeasuredRows rows, int row)

@@ -186,7 +186,8 @@ public sealed record DataDescription
         this is { SkipsFailedReads: true, PredictsInput: false, Shape: null or [_] }
         && (Standardize == "local" || (Standardize == "pooled" && HasFailedReads && !HasNeutralScale));
 
-    private bool HasNeutralScale =>
+    /// <summary>True if the means and deviations are 0 and 1 because the model file has none.</summary>
+    internal bool HasNeutralScale =>
         KeepsScale
         && (Mean ?? Features.SelectMany(static feature => feature.Mean ?? [])).All(static mean => mean == 0)
         && (Deviation ?? Features.SelectMany(static feature => feature.Deviation ?? [])).All(static deviation => deviation == 1);
