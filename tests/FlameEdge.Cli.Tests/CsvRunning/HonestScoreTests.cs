@@ -73,6 +73,35 @@ public sealed class HonestScoreTests : IDisposable
         Assert.DoesNotContain("label away", without.Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ok", "0", "2#.5", "9#.5", true)]
+    [InlineData("ok", "", "2#.5", "9#.5", true)]
+    [InlineData("ok", "0", "0", "9#", true)]
+    [InlineData("ok", "1.5", "2.5", "3.5", true)]
+    [InlineData("ok", "0.#", "2#.5", "9#.5", false)] // A sensor that separates the classes.
+    [InlineData("ok", "2#.5", "2#.5", "0", false)] // Nothing flows in a broken pump.
+    [InlineData("off", "0", "2#.5", "9#.5", false)]
+    public async Task A_measured_column_is_named_if_it_is_a_code_or_is_filled_only_for_faults(
+        string usual,
+        string ofUsual,
+        string ofWorn,
+        string ofBroken,
+        bool isDoubted
+    )
+    {
+        string[] rows = [$"{ofUsual},{usual}", $"{ofUsual},{usual}", $"{ofUsual},{usual}", $"{ofWorn},worn", $"{ofBroken},broken"];
+        var file = _files.Table(
+            "a.csv",
+            "heat,x,state",
+            row => $"{row % 7}.5,{rows[row % 5].Replace("#", $"{row * 37 % 211}", StringComparison.Ordinal)}",
+            600
+        );
+
+        await _files.LearnAsync(file, "--label", "state");
+
+        Assert.Equal(isDoubted, Result.Reason?.Contains("'x' gives the label away", StringComparison.Ordinal) == true);
+    }
+
     [Fact]
     public async Task A_column_that_tells_the_label_is_also_named_with_windows()
     {

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlameEdge.Choosing;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data;
@@ -62,9 +63,9 @@ internal sealed class LabelSurvey
             {
                 survey._numbers.Add((column.Name, new()));
             }
-            else if (column.MayHoldClasses)
+            else
             {
-                survey._codes.Add((column.Name, new()));
+                survey._codes.Add((column.Name, new(column.MayHoldClasses)));
             }
         }
 
@@ -131,18 +132,33 @@ internal sealed class LabelSurvey
             groups.Add(table, rows);
         }
 
+        AddCodes(table, rows);
+        AddCorrelations(table, rows);
+    }
+
+    private void AddCodes(CsvTable table, LabelledRows rows)
+    {
+        if (_codes.Count == 0)
+        {
+            return;
+        }
+
+        Dictionary<string, List<int>> classes = new(StringComparer.Ordinal);
+        foreach (var row in rows)
+        {
+            (CollectionsMarshal.GetValueRefOrAddDefault(classes, row.Class, out _) ??= []).Add(row.Row);
+        }
+
         foreach (var (name, counts) in _codes)
         {
             if (table.Numbers(name) is { } column)
             {
-                foreach (var row in rows)
+                foreach (var (label, own) in classes)
                 {
-                    counts.Add(column.Values[row.Row], row.Class);
+                    counts.Add(label, CollectionsMarshal.AsSpan(own), column.Values);
                 }
             }
         }
-
-        AddCorrelations(table, rows);
     }
 
     // Each row goes to all columns, so the label is read once, and no sum waits for its own last division.
