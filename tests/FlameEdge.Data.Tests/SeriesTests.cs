@@ -84,6 +84,39 @@ public class SeriesTests : TimedFiles
         Assert.Contains($"Column '{column}' tells the series apart", Warnings(Source(rows, $"at,{column},level")));
     }
 
+    [Theory]
+    [InlineData(1000, 950, 1000)]
+    [InlineData(1000, 300, 340)]
+    [InlineData(6000, 3000, 6000)]
+    [InlineData(40_000, 39_900, 40_000)]
+    public void A_sensor_that_joins_late_is_found_in_learning_and_in_prediction(int steps, int joins, int leaves)
+    {
+        var rows =
+            from step in Enumerable.Range(0, steps)
+            from sensor in Enumerable.Range(0, step >= joins && step < leaves ? 2 : 1)
+            select $"cm,{At((10 * step) + (4 * sensor))},{(1000 * sensor) + (step % 11)},{s_sensors[sensor]}";
+        var model = ModelOf(Dataset(Source(Steps(0, 1, 2, 3))));
+
+        Assert.Equal("sensor", Loader.Survey(Dataset(Source(rows, Header))).MixedBy);
+        Assert.Contains(MeasuredFile.Read(FileOf(rows, Header), model).Warnings, line =>
+            line.Contains("would mix", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public void A_time_that_occurs_twice_hides_no_series() =>
+        Assert.Equal("sensor", Loader.Survey(Dataset(Source(Rows("seconds apart").Append($"cm,{At(291)},5,east"), Header))).MixedBy);
+
+    [Fact]
+    public void A_sensor_that_replaces_another_is_the_same_series()
+    {
+        var rows = Enumerable
+            .Range(0, 3000)
+            .Select(step => $"cm,{At(10 * step)},{(step / 1000 * 50) + (step % 11)},{s_sensors[step / 1000]}");
+
+        Assert.DoesNotContain("series", Warnings(Source(rows, Header)));
+    }
+
     [Fact]
     public void A_condition_on_a_number_chooses_one_of_two_series_with_like_values()
     {

@@ -13,6 +13,12 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     // Enough rows to see each of a few hundred series several times.
     private const int RowsLookedAt = 2048;
 
+    // A longer series is sampled in so many blocks of rows, and turns are searched for at so many places.
+    private const int Blocks = 16;
+
+    // Series that begin within so many rows begin together.
+    private const int RowsOfBeginning = 32;
+
     private const int ValuesShown = 3;
 
     /// <summary>
@@ -32,7 +38,7 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         return found.FirstOrDefault();
     }
 
-    /// <summary>The column whose series alternate at the start of some rows; null if there is none.</summary>
+    /// <summary>The column whose series alternate in some rows, from the start or from a later row; null if there is none.</summary>
     /// <param name="rows">The file.</param>
     /// <param name="series">Some of its rows, in the file's order.</param>
     public static SeriesColumn? TakingTurns(TimedRows rows, int[] series)
@@ -44,14 +50,16 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         ];
 
         // A row that repeats the time and the value of another one, with another remark, is no turn of a second series.
-        var distinct = series.Take(RowsLookedAt).DistinctBy(row => (rows.Times[row], rows.Labels is [var label, ..] ? label[row] : 0));
-        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : distinct).OrderBy(row => rows.Times[row.Row]).ToList();
+        var distinct = SampleOf(series).DistinctBy(row => (rows.Times[row], rows.Labels is [var label, ..] ? label[row] : 0));
+        var sample = rows.Table.CellsOf(columns.Length == 0 ? [] : distinct).OrderBy(row => rows.Times[row.Row]).ToList();
         var found =
             from column in columns
-            let values = start.Select(row => row.Cells[column]).Distinct(StringComparer.Ordinal).ToList()
+            let cells = sample.ConvertAll(row => row.Cells[column])
+            let values = cells.Distinct(StringComparer.Ordinal).ToList()
             where values.Where(static value => value.Length > 0).Take(ValuesShown).Any(value => SeriesTurns.MayName(names[column], value))
             let codes = values.Index().ToDictionary(static value => value.Item, static value => value.Index, StringComparer.Ordinal)
-            where SeriesTurns.AreIn(rows, [.. start.Select(row => (row.Row, codes[row.Cells[column]]))], static _ => true)
+            let order = sample.Zip(cells, (row, cell) => (row.Row, Series: codes[cell])).ToArray()
+            where Beginnings(order, SeriesTurns.IsId(names[column])).Exists(some => SeriesTurns.AreIn(rows, order[some], static _ => true))
             select new SeriesColumn(names[column], values);
         return found.FirstOrDefault();
     }
@@ -94,6 +102,35 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         DataText where = $"rows: {{ where: {{ {Name:shown}: {first} }} }}";
         DataText partition = $"partition: {{ kind: column, column: {Name:shown}, values: [{values}] }}";
         return $"{name} Choose one with {where}, or make a dataset of each with {partition}";
+    }
+
+    // The first block is at the start, and the last one at the end.
+    private static IEnumerable<int> SampleOf(int[] series) =>
+        series.Length <= Blocks * RowsLookedAt
+            ? series
+            : Enumerable
+                .Range(0, Blocks)
+                .SelectMany(block => series.Skip((int)((long)block * (series.Length - RowsLookedAt) / (Blocks - 1))).Take(RowsLookedAt));
+
+    // The rows from the start, and from each series that joins later. The series are numbered in the order of their first rows.
+    private static List<Range> Beginnings((int Row, int Series)[] order, bool isId)
+    {
+        List<Range> found = [new(0, Math.Min(order.Length, RowsLookedAt))];
+        var newest = 0;
+        for (var at = 0; at < order.Length && found.Count < Blocks; at++)
+        {
+            if (order[at].Series > newest && at >= found[^1].Start.Value + RowsOfBeginning)
+            {
+                // A sensor may leave again. In other columns, a few rows that take turns are more likely a state that flickers.
+                var own = order[at].Series;
+                var last = Math.Min(order.Length, at + RowsLookedAt) - 1;
+                found.Add(at..(1 + (isId ? Array.FindLastIndex(order, last, row => row.Series == own) : last)));
+            }
+
+            newest = Math.Max(newest, order[at].Series);
+        }
+
+        return found;
     }
 
     private static IEnumerable<int> Unused(TimedRows rows)

@@ -141,7 +141,7 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
             var place = rows.Place(Math.Max(first.Min(), second.Min()));
             Notes.Add($"{place:shown}: time steps back, and earlier times come again; 'ahead' and 'lags' do not cross this line.{advice}");
         }
-        else if (Doubled.Count == 0 && series is [var one, ..] && SeriesColumn.TakingTurns(rows, one) is { } column)
+        else if (series is [var one, ..] && SeriesColumn.TakingTurns(rows, one) is { } column)
         {
             MixedBy = SeriesTurns.NamesSensors(column.Name) ? column.Name : null;
             Notes.Add(

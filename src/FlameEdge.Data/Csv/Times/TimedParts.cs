@@ -82,7 +82,14 @@ internal sealed class TimedParts
         var hasBothOrders = true;
         (double[] Seconds, bool? IsUtc) border = ([], null);
         var start = 0;
-        var columns = new CsvColumns([.. time.Intersect(_columns.Numbers)], [.. time, .. series], [], FindNumbers: false);
+
+        // Only all rows can show whether a sensor that joins in a later part takes turns with the first.
+        string[] sensors =
+        [
+            .. _outline.Columns.Where(name => series.Length == 0 && SeriesTurns.NamesSensors(name) && !IsNumberInput(name)),
+        ];
+        HashSet<(string Column, string Name)> seen = [];
+        var columns = new CsvColumns([.. time.Intersect(_columns.Numbers)], [.. time, .. series, .. sensors], [], FindNumbers: false);
         foreach (var (table, first, count) in _outline.Overlapping(CheckedRows, ComparedRows, columns))
         {
             var stamps = TimeStamps.Of(table, time, _order);
@@ -91,7 +98,8 @@ internal sealed class TimedParts
             TextColumn[] names = [.. series.Select(table.Texts).OfType<TextColumn>()];
             var rows = Enumerable.Range(first, count).Select(row => (NameOf(names, row), start + row - first, stamps.Seconds[row]));
             _order = stamps.Order;
-            if (!fits || !_rising.TryAdd(rows))
+            seen.UnionWith(sensors.SelectMany(column => table.Texts(column)?.Distinct ?? [], static (column, name) => (column, name)));
+            if (!fits || seen.Count > sensors.Length || !_rising.TryAdd(rows))
             {
                 return false;
             }
@@ -104,6 +112,9 @@ internal sealed class TimedParts
 
         return true;
     }
+
+    // A column such as 'meter' may hold the measured values.
+    private bool IsNumberInput(string name) => _columns.Numbers.Contains(name, StringComparer.Ordinal);
 
     private static string NameOf(TextColumn[] series, int row) =>
         series switch
