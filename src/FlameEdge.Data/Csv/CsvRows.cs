@@ -207,12 +207,13 @@ internal sealed class CsvRows : RowTable
             .SelectMany(static table => table.Notes.Concat(SummaryRows.NotesOf(table)))
             .Concat(_times.SelectMany(static line => line.Notes));
         DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings.Distinct(), .. _numbers?.Warnings ?? []];
-        return FileUnits.AddTo(Described(rows), _tables) with
+        var report = Described(rows) with
         {
             MixedBy = _times.Select(static line => line.MixedBy).FirstOrDefault(static column => column is not null),
             Warnings = [.. warnings.Select(warning => warning.Whole)],
             WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)],
         };
+        return FileUnits.AddTo(report, _tables);
     }
 
     /// <inheritdoc/>

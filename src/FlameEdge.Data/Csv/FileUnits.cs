@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
@@ -5,8 +6,7 @@ namespace FlameEdge.Data.Csv;
 /// <summary>The units of a file's columns: after their numbers, or in a line below their names.</summary>
 internal static class FileUnits
 {
-    /// <summary>Adds the units of a source's features and measured labels to its report.</summary>
-    /// <exception cref="Diagnostics.DatasetException">Its files have a column in different units.</exception>
+    /// <summary>Adds the units of a source's features and measured labels to its report, and warns if its files differ in one.</summary>
     public static DataReport AddTo(DataReport report, IReadOnlyList<CsvTable> tables)
     {
         var labels = report.Measured?.Select(static label => label.Column) ?? [];
@@ -26,11 +26,17 @@ internal static class FileUnits
 
             if (files.Find(one => ColumnUnits.Differ(first.Unit, one.Unit)) is { Path: not null } other)
             {
-                throw SourceFile.Fault(
-                    other.Path,
-                    $"column '{name:shown}' is in {other.Unit}, but {Path.GetFileName(first.Path):shown} has it in {first.Unit}. "
-                        + $"{ColumnUnits.Remedy:shown}"
-                );
+                DataText mixed =
+                    $"{Path.GetFileName(other.Path):shown}: column '{name:shown}' is in {other.Unit}, "
+                    + $"but {Path.GetFileName(first.Path):shown} has it in {first.Unit}. {ColumnUnits.Remedy:shown}";
+                report = report with
+                {
+                    MixedUnit = name,
+                    MixedUnitText = mixed.Whole,
+                    Warnings = [.. report.Warnings, $"{mixed.Whole}."],
+                    WarningsForOthers = [.. report.WarningsForOthers, $"{mixed.ForOthers}."],
+                };
+                continue;
             }
 
             found.Add((name, first.Unit, files.Sum(static one => one.Lines)));
@@ -46,7 +52,7 @@ internal static class FileUnits
     }
 
     /// <summary>Refuses a column that has another unit than the model has learned, in any cell.</summary>
-    /// <exception cref="Diagnostics.DatasetException">It has.</exception>
+    /// <exception cref="DatasetException">It has.</exception>
     public static void Require(CsvTable table, NumberColumn column, string? learned)
     {
         var places = column.OtherUnits.Select(one => (one.Unit, Place: $"{table.Path}:{one.Line}")).Prepend((Of(column), table.Path));

@@ -26,6 +26,7 @@ internal static class DataRefusals
         var fault = LostClass(data, reports)
             ?? OneOutput(job, data, reports)
             ?? MixedSeries(reports)
+            ?? MixedFiles(reports)
             ?? MixedUnits(description, reports)
             ?? DarkPictures(reports);
         if (fault is not null)
@@ -84,6 +85,12 @@ internal static class DataRefusals
             ? $"{mixed.Source}: column '{column}' names several series, and 'ahead' and 'lags' would mix them. "
                 + $"Give each series a file of its own, choose one with rows: {{ where: {{ {column}: NAME }} }}, "
                 + $"or make a dataset of each with partition: {{ kind: column, column: {column}, values: [NAME, NAME] }}"
+            : null;
+
+    private static string? MixedFiles(DataReport[] reports) =>
+        Array.Find(reports, static report => report.MixedUnit is not null) is { MixedUnit: { } column } mixed
+            ? mixed.MixedUnitText
+                ?? $"{mixed.Source}: its files have column '{Excerpt.Of(column)}' in different units. {ColumnUnits.Remedy}"
             : null;
 
     // A local scale makes the unit of a feature irrelevant, but not that of a label.

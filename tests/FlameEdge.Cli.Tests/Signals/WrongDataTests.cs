@@ -61,6 +61,27 @@ public sealed class WrongDataTests : IDisposable
         Assert.Matches($"b.csv: column '{named}", await RefusalAsync($"datasets: [{datasets}]\npredict: number\n{Softmax}"));
     }
 
+    [Fact]
+    public async Task A_run_that_has_begun_resumes_with_a_warning_about_different_units()
+    {
+        const string Keys = "datasets: [{ name: a, path: [a.csv, b.csv], label: power }]\npredict: number\nmodel: { kind: softmax }\n";
+        WriteUnits("°C", "kW");
+        await _sites.RunJobAsync(Keys + "rounds: { count: 1 }");
+        WriteUnits("°F", "kW");
+
+        var run = await Outcome.OfAsync(
+            "run",
+            _sites.WriteJob(Keys + "rounds: { count: 2 }"),
+            "--out",
+            _sites.Out,
+            "--simulate",
+            "--resume"
+        );
+
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.Contains("b.csv: column 'heat' is in °F", run.Output + run.Error, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("deg C", "")]
     [InlineData("°F", ", standardize: local")]
