@@ -7,6 +7,9 @@ namespace FlameEdge.Data.Csv;
 /// <summary>Tells the first row of a file without a header from a header, whose names may be numbers too.</summary>
 internal static class FirstRow
 {
+    // So many numbers are often in order by chance.
+    private const int FewNumbers = 3;
+
     private static readonly MissingMarks s_missing = new([]);
 
     /// <summary>True if the line has numbers, and has them in the same columns as the rows below it.</summary>
@@ -26,9 +29,21 @@ internal static class FirstRow
 
         // Names such as wavelengths or years lie far from the values below them, or have another unit.
         var columns = Columns(layout).ToLookup(static one => CsvLayout.IsNumber(one.Top));
+        var isMeasured = AreMeasured([.. columns[true]]);
         return columns[true].Any()
             && columns[true].Count(static one => IsNear(one.Top, one.Below)) * 2 >= columns[true].Count()
-            && columns[false].All(static one => IsLike(one.Top, one.Below));
+            && columns[false].All(one => IsLike(one.Top, one.Below) || (isMeasured && !TimeStamps.IsTime(one.Below[0])));
+    }
+
+    // Such numbers show a row even if its texts occur in no other, as a rare class does. Names such as frequencies are in order.
+    private static bool AreMeasured((string Top, string[] Below)[] columns)
+    {
+        var values = Array.ConvertAll(columns, static one => NumberOf(one.Top).Value);
+        var areInOrder =
+            values.Length > FewNumbers && (values.SequenceEqual(values.Order()) || values.SequenceEqual(values.OrderDescending()));
+        return !areInOrder
+            && !Array.TrueForAll(values, double.IsInteger)
+            && Array.TrueForAll(columns, static one => IsNear(one.Top, one.Below));
     }
 
     private static IEnumerable<(string Top, string[] Below)> Columns(CsvLayout layout) =>

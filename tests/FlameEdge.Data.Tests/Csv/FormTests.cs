@@ -176,6 +176,9 @@ public class FormTests : TemporaryFiles
     [InlineData("10 Hz,20 Hz\n9,22\n12,18\n", "10 Hz")]
     [InlineData("5,7,state\n4,8,ok\n6,6,worn\n", "5")]
     [InlineData("5,7,ok\n4,8,ok\n6,6,worn\n", "column1")]
+    [InlineData("5.5,7,rare\n4.5,8,ok\n6.5,6,worn\n", "column1")]
+    [InlineData("id,0.1,0.2,0.3,0.4\na,0,0,0,0\nb,0.5,0.5,0.5,0.5\n", "id")]
+    [InlineData("time,2.5,10\n2026-01-01 10:00,2,8\n2026-01-01 11:00,4,12\n", "time")]
     [InlineData("2026-01-01 10:00,7\n2026-01-01 11:00,8\n2026-01-01 12:00,6\n", "column1")]
     public void A_first_line_of_numbers_is_a_row_only_if_it_is_like_the_others(string text, string name) =>
         Assert.Equal(name, FormFinder.Find("data.csv", text, isWhole: true, new(), []).Names[0]);
