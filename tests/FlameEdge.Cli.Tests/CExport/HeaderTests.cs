@@ -43,6 +43,9 @@ public sealed class HeaderTests : Tool
             from cell in today.Index()
             select cell.Index % 4 == column ? edge : cell.Item,
         ];
+
+        // A header, like the graph, does not look for failed reads.
+        bench.Model.TakesAllValues = true;
         bench.Model.Predict(new(rows.Length / 4, rows, []), out var expected);
 
         await bench.CompileAsync();
