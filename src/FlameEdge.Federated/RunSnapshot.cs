@@ -57,7 +57,8 @@ internal static class RunSnapshot
             throw new PayloadException($"the checkpoint for {worker} contains a model that does not match its hash");
         }
 
-        if (head.Best is { } best)
+        var best = head.BestBytes is { } length ? content[^length..] : head.Best;
+        if (!best.IsEmpty)
         {
             await state.BlobsOf(worker).PutAsync(new(best), cancellationToken);
         }
@@ -207,8 +208,10 @@ internal static class RunSnapshot
         var length = HeadLength(content.Span, content.Length, reader);
         var head = FederatedJson.Read(content.Slice(PrefixBytes, length).Span, FederatedJson.Default.SnapshotHead);
         var rest = content[(PrefixBytes + length)..];
-        return head.ModelBytes is not { } model ? (head, rest, default)
-            : model >= 0 && model <= rest.Length ? (head, rest[..model], rest[model..])
+        var best = head.BestBytes ?? 0;
+        var model = head.ModelBytes ?? (rest.Length - best);
+        return best >= 0 && model >= 0 && model <= rest.Length - best
+            ? (head, rest[..model], rest[model..^best])
             : throw new PayloadException($"{reader} received an incomplete checkpoint");
     }
 
@@ -223,12 +226,13 @@ internal static class RunSnapshot
 /// <param name="Checkpoint">The checkpoint.</param>
 /// <param name="Rounds">The round records up to the checkpoint.</param>
 /// <param name="ModelBytes">
-/// The length of the model, if the workers' copy of the model follows it; null if the model is all that follows.
+/// The length of the model, if the workers' copy of the model follows it; null without such a copy.
 /// </param>
 /// <param name="Selection">The selector's knowledge of the workers and its last choice; null if all workers take part.</param>
 /// <param name="Sampling">Threshold and deadline of its sampler; null without one.</param>
 /// <param name="Description">Classes and features of the run; null if its workers agreed on none.</param>
 /// <param name="Best">The model of the best round, if that is an earlier one and the run may still end with it.</param>
+/// <param name="BestBytes">The length of that model, if it ends the snapshot instead; null otherwise.</param>
 internal sealed record SnapshotHead(
     string Worker,
     string Key,
@@ -238,5 +242,6 @@ internal sealed record SnapshotHead(
     JsonElement? Selection = null,
     JsonElement? Sampling = null,
     JsonElement? Description = null,
-    byte[]? Best = null
+    byte[]? Best = null,
+    int? BestBytes = null
 );

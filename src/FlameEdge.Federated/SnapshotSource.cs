@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Federated.Exchange;
@@ -13,8 +14,11 @@ namespace FlameEdge.Federated;
 /// </summary>
 internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
 {
-    // The best model is part of a snapshot's text, of which several stay in memory.
-    private const int MaxBestBytes = 4 << 20;
+    // In a snapshot's text, an unchanged best model is not sent again. But several texts stay in memory, so a large one follows the model.
+    private const int MaxBestBytesInText = 4 << 20;
+
+    // A snapshot is one message, which has at most 1 GiB. Without the best model, the run can still move.
+    private const long MaxModelBytes = 1_000_000_000;
 
     private readonly Checkpoints _checkpoints = new(state, worker);
     private RoundRecords _records = new();
@@ -32,19 +36,19 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
             if (await state.BlobsOf(worker).ReadAsync(checkpoint.Blob, cancellationToken) is { } model)
             {
                 var held = checkpoint.Held is { } blob ? await state.BlobsOf(worker).ReadAsync(blob, cancellationToken) : null;
+                var hasRoom = (2L * model.Length) + (held?.Length ?? 0) <= MaxModelBytes;
+                var best = hasRoom ? await BestAsync(checkpoint, cancellationToken) : null;
                 await FollowAsync(checkpoint, cancellationToken);
-                return new(
-                    checkpoint.Run,
-                    checkpoint.Round,
-                    await WriteAsync(key, checkpoint, json, held is null ? null : model.Length, cancellationToken),
-                    model,
-                    held
-                );
+                var text = await WriteAsync(key, checkpoint, json, held is null ? null : model.Length, best, cancellationToken);
+                byte[]?[] models = [model, held, IsLarge(best) ? best : null];
+                return new(checkpoint.Run, checkpoint.Round, text, [.. models.OfType<byte[]>()]);
             }
         }
 
         return null;
     }
+
+    private static bool IsLarge([NotNullWhen(true)] byte[]? best) => best?.Length > MaxBestBytesInText;
 
     // A round's record may still get its score; with the next round it is final.
     private async Task FollowAsync(Checkpoint checkpoint, CancellationToken cancellationToken)
@@ -74,6 +78,7 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
         Checkpoint checkpoint,
         byte[] json,
         int? modelBytes,
+        byte[]? best,
         CancellationToken cancellationToken
     )
     {
@@ -86,7 +91,8 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
             await OwnAsync(Selection.SelectedClients.Collection, cancellationToken),
             await OwnAsync(Sampling.SamplerPace.Collection, cancellationToken),
             await OwnAsync(DescriptionStore.Collection, cancellationToken),
-            await BestAsync(checkpoint, cancellationToken)
+            Best: IsLarge(best) ? null : best,
+            BestBytes: IsLarge(best) ? best.Length : null
         );
         var newest = Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
 
@@ -104,10 +110,8 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
     }
 
     private async Task<byte[]?> BestAsync(Checkpoint checkpoint, CancellationToken cancellationToken) =>
-        checkpoint.Stop?.Best?.Blob is { } blob
-        && blob != checkpoint.Blob
-        && await state.BlobsOf(worker).ReadAsync(blob, cancellationToken) is { Length: <= MaxBestBytes } best
-            ? best
+        checkpoint.Stop?.Best?.Blob is { } blob && blob != checkpoint.Blob
+            ? await state.BlobsOf(worker).ReadAsync(blob, cancellationToken)
             : null;
 
     private byte[] Entry(int round, byte[]? record) =>

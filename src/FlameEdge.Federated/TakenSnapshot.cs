@@ -7,17 +7,15 @@ namespace FlameEdge.Federated;
 /// <summary>A snapshot (<see cref="RunSnapshot"/>) kept in parts. They are joined only on demand.</summary>
 internal sealed class TakenSnapshot
 {
-    private readonly byte[] _model;
-    private readonly byte[]? _held;
+    private readonly byte[][] _models;
 
-    /// <param name="held">The workers' copy of the model; null if it equals the model.</param>
-    public TakenSnapshot(string run, int round, SnapshotText text, byte[] model, byte[]? held)
+    /// <param name="models">The model, and what <see cref="SnapshotHead"/> announces after it.</param>
+    public TakenSnapshot(string run, int round, SnapshotText text, byte[][] models)
     {
         Run = run;
         Round = round;
         Text = text;
-        _model = model;
-        _held = held;
+        _models = models;
         using var hasher = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         Read(hasher.AppendData);
         Hash = Convert.ToHexStringLower(hasher.GetHashAndReset());
@@ -34,22 +32,24 @@ internal sealed class TakenSnapshot
     /// <summary>The snapshot's documents.</summary>
     public SnapshotText Text { get; }
 
-    /// <summary>The length of the model and of the workers' copy, in bytes. Both follow the documents.</summary>
-    public int ModelBytes => checked(_model.Length + (_held?.Length ?? 0));
+    /// <summary>The length of all models, in bytes. They follow the documents.</summary>
+    public int ModelBytes => _models.Sum(static model => model.Length);
 
     /// <summary>The whole snapshot. The model is not copied.</summary>
     public ReadOnlySequence<byte> ToSequence()
     {
         var text = new ArrayBufferWriter<byte>(Text.Length);
         Text.Read(text.Write);
-        return BufferSegment.Join(_held is null ? [text.WrittenMemory, _model] : [text.WrittenMemory, _model, _held]);
+        return BufferSegment.Join([text.WrittenMemory, .. _models]);
     }
 
-    /// <summary>Passes the model, and then the workers' copy, to <paramref name="reader"/>.</summary>
+    /// <summary>Passes each model to <paramref name="reader"/>.</summary>
     public void ReadModel(Action<ReadOnlySpan<byte>> reader)
     {
-        reader(_model);
-        reader(_held);
+        foreach (var model in _models)
+        {
+            reader(model);
+        }
     }
 
     private void Read(Action<ReadOnlySpan<byte>> reader)

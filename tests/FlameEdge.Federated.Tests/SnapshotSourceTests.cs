@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Text.Json.Nodes;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.Stopping;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -50,6 +51,45 @@ public sealed class SnapshotSourceTests
         var former = await _state.ListAsync("checkpoints", TestContext.Current.CancellationToken);
         await SaveAsync("second", 0, null, [.. former.Select(entry => new StateChange("checkpoints", entry.Key, null))]);
         await AssertWholeAsync(source, 0);
+    }
+
+    [Theory]
+    [InlineData(40, false)]
+    [InlineData(5_000_000, false)]
+    [InlineData(5_000_000, true)]
+    public async Task The_best_model_moves_with_the_aggregator(int bytes, bool hasCopy)
+    {
+        var token = TestContext.Current.CancellationToken;
+        var moved = new MemoryStateStore();
+        Dictionary<string, byte[]> models = [];
+        var checkpoint = new Checkpoint
+        {
+            Run = "first",
+            Round = 2,
+            Blob = await PutAsync(2),
+            Held = hasCopy ? await PutAsync(3) : null,
+            Stop = new() { Best = new KeptRound(Result(1), await PutAsync(1)) },
+            Samples = [],
+        };
+        await new Checkpoints(_state, s_top).SaveAsync(checkpoint, Result(2), [], token);
+
+        var snapshot = (await new SnapshotSource(_state, s_top).TakeAsync(token))!.ToSequence().ToArray();
+        await RunSnapshot.PutAsync(moved, s_top, snapshot, token);
+
+        Assert.True(RunSnapshot.ModelOf(snapshot).Span.SequenceEqual(models[checkpoint.Blob]));
+        foreach (var (blob, model) in models)
+        {
+            var found = await moved.BlobsOf(s_top).ReadAsync(blob, token);
+            Assert.True(model.AsSpan().SequenceEqual(found), $"model {model[0]}");
+        }
+
+        async Task<string> PutAsync(byte value)
+        {
+            var model = Enumerable.Repeat(value, bytes).ToArray();
+            var blob = await _state.BlobsOf(s_top).PutAsync(new(model), token);
+            models[blob] = model;
+            return blob;
+        }
     }
 
     private async Task AssertWholeAsync(SnapshotSource source, int round)
