@@ -15,7 +15,7 @@ internal static class FlooredReport
     {
         var floor = dataset.Floor;
         var counts = SparseFeatures.CountsOf(floor, chosen.Table, chosen.Learned, chosen.Held);
-        var offersScale = dataset.OffersScale && report is { Standardize: "none", IsScored: false, Shape: null, Format: null, Scale: 1 };
+        var offersScale = dataset.OffersScale && report is { Standardize: "none", Shape: null, Format: null, Scale: 1 };
         if (dataset.ReportsSums && (report.Standardize == "pooled" || offersScale))
         {
             report = TableMoments.AddTo(report, SparseFeatures.Without(floor, chosen.Table, counts), chosen.Rows);
@@ -23,6 +23,15 @@ internal static class FlooredReport
         else if (report is { Standardize: "pooled", IsScored: false })
         {
             report = report with { HasFailedReads = FailedCells.In(chosen.Table, chosen.Rows) is not null };
+        }
+
+        if (report is { Labels: LabelKind.Bands, Bands: { } limits, IsScored: false, PredictsInput: false })
+        {
+            var found = chosen.Rows.CountBy(row => chosen.Table.Labels[row]).ToDictionary();
+            report = report with
+            {
+                FoundBands = [.. ClassMerge.NamesOf(limits).Where((_, band) => found.TryGetValue(band, out var rows) && floor.Names(rows))],
+            };
         }
 
         if (!floor.IsSet)

@@ -30,13 +30,12 @@ internal static class LearnedClasses
     public static IEnumerable<string> Of(DataDescription description) =>
         HasClasses(description) ? description.Classes.Except(description.Unlearned ?? [], StringComparer.Ordinal) : [];
 
-    // Reports do not count the rows of bands.
     private static bool HasClasses(DataDescription description) =>
-        description is { Labels: LabelKind.Names or LabelKind.Numbers, Measured: null, PredictsInput: false };
+        description is { Labels: not LabelKind.Measured, Measured: null, PredictsInput: false };
 
     private static IEnumerable<int> PlacesOf(DataReport report, DataDescription description)
     {
-        string[] names = [.. report.Classes.Where(static found => found.Rows > 0).Select(static found => found.Name)];
+        var names = report.FoundBands ?? [.. report.Classes.Where(static found => found.Rows > 0).Select(static found => found.Name)];
         return report.Labels == LabelKind.Numbers && description.Labels == LabelKind.Numbers
             ? names.Select(static name => int.TryParse(name, CultureInfo.InvariantCulture, out var number) ? number : -1)
             : ClassPlaces.Of(LabelKind.Names, names, description);

@@ -167,6 +167,10 @@ public sealed record DataReport
     [JsonInclude]
     internal IReadOnlyList<string>? Removed { get; init; }
 
+    /// <summary>The names of the bands that have rows; null without bands.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? FoundBands { get; init; }
+
     /// <summary>The number of rows that the agent has added from earlier runs.</summary>
     internal int Copied { get; init; }
 

@@ -75,6 +75,7 @@ internal static class DescriptionLimits
         );
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
         Names(report.Removed ?? [], DescriptionText.MaxItems, "class");
+        Names(report.FoundBands ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Csv(report.Csv);

@@ -21,7 +21,8 @@ internal sealed record LostClasses(IReadOnlyList<string> Forgotten, IReadOnlyLis
     public static LostClasses? Of(DataDescription earlier, IReadOnlyList<string> learned, DataDescription next)
     {
         var hasOtherLabel = (earlier.Label, next.Label) is ({ } before, { } now) && !before.Equals(now, StringComparison.OrdinalIgnoreCase);
-        if (hasOtherLabel || next.Labels == LabelKind.Bands || next.PredictsInput || next.Measured is not null)
+        var hasOtherBands = !(earlier.Bands ?? []).SequenceEqual(next.Bands ?? []);
+        if (hasOtherLabel || hasOtherBands || next.PredictsInput || next.Measured is not null)
         {
             return null;
         }

@@ -65,6 +65,15 @@ public sealed class ForgottenClassTests
     }
 
     [Fact]
+    public void A_band_is_lost_unless_the_limits_have_changed()
+    {
+        var first = s_first with { Labels = LabelKind.Bands, Bands = [35], Classes = ["≤ 35", "> 35"] };
+
+        Assert.Equal(["> 35"], LostClasses.Of(first, first.Classes, first with { Unlearned = ["> 35"] })?.Forgotten);
+        Assert.Null(LostClasses.Of(first, first.Classes, first with { Bands = [50], Classes = ["≤ 50", "> 50"] }));
+    }
+
+    [Fact]
     public void The_copies_of_rows_outlast_the_runs_and_go_with_the_job()
     {
         var job = new RepeatingJob();
