@@ -81,6 +81,7 @@ public sealed record DatasetSpec
 
     /// <summary>
     /// True if a table without a scale of its own reports its sums too. If all learned datasets do, the run takes their pooled scale.
+    /// A secret job takes that of its evaluation data.
     /// </summary>
     internal bool OffersScale { get; init; }
 

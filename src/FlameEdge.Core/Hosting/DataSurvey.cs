@@ -12,7 +12,13 @@ namespace FlameEdge.Hosting;
 internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnlyDictionary<DatasetId, string> Faults)
 {
     /// <summary>Reads every dataset that a worker learns from, and the evaluation data.</summary>
-    public static async Task<DataSurvey> OfAsync(JobPlan plan, IDescribedDatasets datasets, int rules, CancellationToken cancellationToken)
+    /// <param name="stored">The description of a run that has begun; null for a new run.</param>
+    public static async Task<DataSurvey> OfAsync(
+        JobPlan plan,
+        IDescribedDatasets datasets,
+        DataDescription? stored,
+        CancellationToken cancellationToken
+    )
     {
         List<SourceReport> reports = [];
         Dictionary<DatasetId, string> faults = [];
@@ -26,16 +32,17 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
         IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial || dataset.OffersScale });
         foreach (
             var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id)
-                ? all.Append(scored)
+                ? all.Append(scored with { ReportsSums = SecretScale.IsOfEvaluation(plan) })
                 : all
         )
         {
             try
             {
-                var ruled = dataset with { HasFormerRules = rules == DataRules.Former };
+                var ruled = dataset with { HasFormerRules = stored?.Rules == DataRules.Former };
                 if (await datasets.SurveyAsync(ruled, cancellationToken) is { } report)
                 {
                     var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
+                    shared = stored is null ? SecretScale.Withhold(plan, shared) : shared;
                     reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(shared, plan.Job)));
                 }
             }

@@ -58,7 +58,7 @@ internal sealed class JobData(JobSetup setup)
         }
 
         var stored = await store.ReadAsync(cancellationToken) is { } json ? DescriptionStore.Parse(json) : null;
-        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, stored?.Rules ?? DataRules.Current, cancellationToken);
+        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, stored, cancellationToken);
         var merged = survey.Reports.Count == 0 ? null : DescriptionMerge.Of(survey.Reports);
         Reports = survey.Reports;
         Exclude(survey.Faults, merged?.Refused ?? new Dictionary<string, string>(StringComparer.Ordinal));

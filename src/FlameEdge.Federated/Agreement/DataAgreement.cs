@@ -66,6 +66,11 @@ internal sealed partial class DataAgreement(
     // With privacy or secure aggregation, agents send nothing about their data.
     private bool IsSecret => HeldScores.IsSecret(Job);
 
+    // Even a trainer with settled data must get the evaluation data's scale, or show which classes a repeating job learns.
+    private bool AlwaysAsks =>
+        _knowsScales
+        && (IsSecret ? SecretScale.IsOfEvaluation(plan) : Job.Fleet.Repeat is not null && Job.Training.Predicts == PredictionKind.Class);
+
     private Action<WorkerId, string>? SecretLog => IsSecret ? LocalLog : null;
 
     /// <summary>Runs the agreement, if the job needs one.</summary>
@@ -94,7 +99,8 @@ internal sealed partial class DataAgreement(
         var lower = ChannelOf(FunctionTags.Distribute);
         var equals = ChannelOf(FunctionTags.RingAllReduce) ?? ChannelOf(FunctionTags.Exchange);
         _knowsScales = await _store.KnowsScalesAsync(cancellationToken);
-        if (!(DataOpenness.MayBeOpen(plan) || (_knowsScales && DefaultScale.IsOffered(Job))) || (upper ?? lower ?? equals) is null)
+        var agrees = DataOpenness.MayBeOpen(plan) || AlwaysAsks || (_knowsScales && DefaultScale.IsOffered(Job));
+        if (!agrees || (upper ?? lower ?? equals) is null)
         {
             await DescribeAloneAsync(cancellationToken);
         }
@@ -157,10 +163,11 @@ internal sealed partial class DataAgreement(
     // It is possible that no agent has all files of a pool, so each agent reports the sums of its own files.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
-        var asked = dataset with { ReportsSums = !dataset.IsScored && !IsSecret, OffersScale = dataset.OffersScale && _knowsScales };
-        var found = await BothRules.SurveyAsync(datasets, asked, cancellationToken);
+        var offers = dataset.OffersScale && _knowsScales;
+        var hasSums = dataset.IsScored ? offers && SecretScale.IsOfEvaluation(plan) : offers || !IsSecret;
+        var found = await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = hasSums, OffersScale = offers }, cancellationToken);
         WarnOnce((found?.By(DataRules.Current).Report.FloorNotes ?? []).Select(note => $"{dataset.Id} on {worker.RunsOn}: {note}."));
-        return found?.With(report => CanoeClasses.AddTo(report, Job));
+        return found?.With(report => CanoeClasses.AddTo(SecretScale.Withhold(plan, report), Job));
     }
 
     // The worker's own sums are left out, because they would give it a different scale.
@@ -383,7 +390,8 @@ internal sealed partial class DataAgreement(
 
     // The report that this worker must send; null if its own settings leave nothing open.
     private async Task<SourceReport?> OpenReportAsync(CancellationToken cancellationToken) =>
-        await SurveyAsync(worker.Dataset, cancellationToken) is { } found && (IsOpen(found) || DefaultScale.IsOffered(found.Report))
+        await SurveyAsync(worker.Dataset, cancellationToken) is { } found
+        && (AlwaysAsks || IsOpen(found) || DefaultScale.IsOffered(found.Report))
             ? found.With(report => report with { Source = $"{report.Source} on {worker.RunsOn}" })
             : null;
 

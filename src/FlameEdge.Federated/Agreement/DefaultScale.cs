@@ -31,6 +31,13 @@ internal static class DefaultScale
             return present;
         }
 
+        // Evaluation data offer their sums only in place of the trainers.
+        if (reports.FirstOrDefault(static report => report.IsScored && IsOffered(report)) is { } evaluation)
+        {
+            present = PooledScale.Of(present, [evaluation]);
+            reports = [evaluation];
+        }
+
         var continuesUnscaled = known is { Standardize: "none" } && KnownData.Lack(known, present) is null;
         var haveAllSums = reports.All(static report => report.IsScored || IsOffered(report) || report.Standardize == "pooled");
         return haveAllSums && !continuesUnscaled && DescribedFigures.Of(present) is not null

@@ -5,9 +5,9 @@ internal static class NetworkDefaults
 {
     public static void Apply(GraphIndex graph)
     {
-        // A secret job sends no sums, and each Canoe site has its own scale.
+        // Each Canoe site has its own scale.
         if (
-            graph.Job is not { Model.Kind: "softmax" or "mlp", Privacy: null, SecureAggregation: null }
+            graph.Job is not { Model.Kind: "softmax" or "mlp" }
             || graph.Roles.Any(role => graph.TagsOf(role).Contains(FunctionTags.Exchange))
         )
         {

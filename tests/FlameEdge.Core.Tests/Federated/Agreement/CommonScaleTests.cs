@@ -236,15 +236,7 @@ public sealed class CommonScaleTests : TemporaryFiles
             : topology == "tree" ? TestJobs.Tree(Devices, 2, s_rounds, s_training)
             : TestJobs.Ring(Devices, s_rounds, s_training)
         );
-        var state = new MemoryStateStore();
-        var starts = plan.Workers.SelectMany(static worker =>
-            new StateChange[]
-            {
-                new("incarnations", worker.Id.Value, "1"u8.ToArray()),
-                new("rules", worker.Id.Value, "[1,\"model-files\"]"u8.ToArray()),
-            }
-        );
-        await state.CommitAsync([.. starts], TestContext.Current.CancellationToken);
+        var state = await BegunAsync(plan);
         var written = await RunApartAsync(With(scale, 0), static worker => new OwnFile(worker.Dataset));
 
         var found = await RunApartAsync(With("none", offering), static worker => new OwnFile(worker.Dataset), hasBegun ? state : null);
@@ -266,6 +258,131 @@ public sealed class CommonScaleTests : TemporaryFiles
             return new(plan.Job with { Datasets = datasets }, plan.Workers);
         }
     }
+
+    [Theory]
+    [InlineData("flat", false)]
+    [InlineData("tree", false)]
+    [InlineData("flat", true)]
+    public async Task A_new_secret_run_takes_the_scale_of_its_evaluation_data(string topology, bool hasBegun)
+    {
+        // With a higher rate, the run without a scale diverges.
+        var training = s_training with { LearningRate = hasBegun ? 0.0001f : s_training.LearningRate };
+        var plan = Secret(topology == "flat" ? TestJobs.Flat(4, s_rounds, training) : TestJobs.Tree(4, 2, s_rounds, training));
+        var loads = Enumerable.Range(0, 40).Select(static row => row * 3.0 % 7).ToList();
+        var temperatures = Enumerable.Range(0, 40).Select(static row => 60 + (row * 0.7 % 9)).ToList();
+        var given = new StandardizeSpec
+        {
+            Kind = "given",
+            Mean = [temperatures.Average(), loads.Average()],
+            Deviation = [DeviationOf(temperatures), DeviationOf(loads)],
+        };
+        var written = Changed(plan, dataset => dataset with { OffersScale = false, Standardize = hasBegun ? new() : given });
+        var expected = await RunApartAsync(written, static worker => new OwnFile(worker.Dataset));
+
+        var apart = await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), hasBegun ? await BegunAsync(plan) : null);
+
+        Assert.All(expected.End!.Model.Values.ToArray().Zip(apart.End!.Model.Values.ToArray()), static pair =>
+            Assert.Equal(pair.First, pair.Second, 1e-5f)
+        );
+        if (!hasBegun)
+        {
+            var together = new InMemoryJob(plan) { Datasets = new FileDatasets(new()), Time = _clock };
+            await _clock.RunAsync(together.RunAsync(TestContext.Current.CancellationToken));
+            Assert.Equal(together.Observer.End!.Model.Values.ToArray(), apart.End.Model.Values.ToArray());
+        }
+
+        static double DeviationOf(List<double> values) => Math.Sqrt(values.Average(value => Math.Pow(value - values.Average(), 2)));
+    }
+
+    [Theory]
+    [InlineData("temperature", false, false, true)]
+    [InlineData("temperature", true, false, true)]
+    [InlineData("temperature", false, true, false)]
+    [InlineData("load", false, false, false)]
+    public async Task A_new_secret_run_without_other_rows_refuses_large_values(string column, bool scoresTrainer, bool hasBegun, bool fails)
+    {
+        var plan = Changed(Secret(TestJobs.Flat(Devices, s_rounds, s_training)), dataset =>
+            dataset with
+            {
+                Source = dataset.Source! with { Features = [new() { Column = column }] },
+            }
+        );
+        var model = new ModelSpec
+        {
+            Kind = "softmax",
+            Input = [1],
+            Classes = 2,
+        };
+        plan = new(plan.Job with { Model = model, Evaluation = scoresTrainer ? TestJobs.Data(0) : null }, plan.Workers);
+        var state = hasBegun ? await BegunAsync(plan) : null;
+
+        var error = await Record.ExceptionAsync(() => RunApartAsync(plan, static _ => new FileDatasets(new()), state));
+
+        Assert.Equal(fails, error is not null);
+        Assert.Equal(fails ? Devices : 0, _faults.Count(static fault => fault.Contains("needs a scale", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData(false, "broken")]
+    [InlineData(true, "> 100")]
+    public async Task A_repeating_run_whose_job_settles_the_data_records_the_class_without_rows(bool hasBands, string lacking)
+    {
+        var plan = Changed(Plan(TestJobs.Flat(Devices, s_rounds, s_training)), dataset =>
+            dataset with
+            {
+                Source = hasBands
+                    ? dataset.Source! with
+                    {
+                        Features = [new() { Column = "load" }],
+                        Label = "temperature",
+                        Bands = [60, 100],
+                    }
+                    : dataset.Source! with
+                    {
+                        Features = [new() { Column = "load" }],
+                        ClassNames = ["ok", "worn", "broken"],
+                    },
+                Standardize = new(),
+            }
+        );
+        plan = new(plan.Job with { Fleet = new() { Repeat = TimeSpan.FromDays(30) } }, plan.Workers);
+        var state = new MemoryStateStore();
+
+        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state);
+
+        var stored = await new DescriptionStore(state, plan.Top!.Id.Value).ReadAsync(TestContext.Current.CancellationToken);
+        Assert.Equal([lacking], DescriptionStore.Parse(stored!).Unlearned);
+    }
+
+    private static JobPlan Changed(JobPlan plan, Func<DatasetSpec, DatasetSpec> change) =>
+        new(plan.Job with { Datasets = plan.Job.Datasets.ToDictionary(static pair => pair.Key, pair => change(pair.Value)) }, plan.Workers);
+
+    // The state of workers that 0.5.0 has started.
+    private static async Task<MemoryStateStore> BegunAsync(JobPlan plan)
+    {
+        var state = new MemoryStateStore();
+        var starts = plan.Workers.SelectMany(static worker =>
+            new StateChange[]
+            {
+                new("incarnations", worker.Id.Value, "1"u8.ToArray()),
+                new("rules", worker.Id.Value, "[1,\"model-files\"]"u8.ToArray()),
+            }
+        );
+        await state.CommitAsync([.. starts], TestContext.Current.CancellationToken);
+        return state;
+    }
+
+    // The job names its features and classes, and no scale.
+    private JobPlan Secret(JobPlan plan) => Changed(new(plan.Job with { SecureAggregation = new() }, plan.Workers), dataset => new()
+            {
+                Id = dataset.Id,
+                Source = Source(dataset.Id.Value, dataset.Id == TestJobs.Test ? 60 : 70) with
+                {
+                    Features = [new() { Column = "temperature" }, new() { Column = "load" }],
+                    ClassNames = ["ok", "worn"],
+                },
+                OffersScale = true,
+            });
 
     private JobPlan Plan(JobPlan plan)
     {
