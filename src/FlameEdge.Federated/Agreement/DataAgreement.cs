@@ -53,6 +53,9 @@ internal sealed partial class DataAgreement(
     /// <summary>Writes to the gateway's own log, which is not published; null outside an agent.</summary>
     public Action<WorkerId, string>? LocalLog { get; init; }
 
+    /// <summary>True for a run of a repeating job. The job's text for agents does not show that.</summary>
+    public bool Repeats { get; init; }
+
     /// <summary>The data reports that have arrived from the workers below.</summary>
     public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
 
@@ -68,8 +71,7 @@ internal sealed partial class DataAgreement(
 
     // Even a trainer with settled data must get the evaluation data's scale, or show which classes a repeating job learns.
     private bool AlwaysAsks =>
-        _knowsScales
-        && (IsSecret ? SecretScale.IsOfEvaluation(plan) : Job.Fleet.Repeat is not null && Job.Training.Predicts == PredictionKind.Class);
+        _knowsScales && (IsSecret ? SecretScale.IsOfEvaluation(plan) : Repeats && Job.Training.Predicts == PredictionKind.Class);
 
     private Action<WorkerId, string>? SecretLog => IsSecret ? LocalLog : null;
 
@@ -115,6 +117,11 @@ internal sealed partial class DataAgreement(
         else if (upper is null)
         {
             await MergeAsync(lower, cancellationToken);
+            if (Description is null && !DataOpenness.MayBeOpen(plan))
+            {
+                // The run began without reports, perhaps on another gateway.
+                await DescribeAloneAsync(cancellationToken);
+            }
         }
         else
         {

@@ -32,8 +32,8 @@ internal static class SecretScale
         if (sums.Any(static one => Math.Abs(one.Mean) + one.Deviation > LargestUsual) && !IsOfEvaluation(plan))
         {
             throw new DatasetException(
-                $"{report.Source}: the network needs a scale, and with privacy or secureAggregation gateways report no sums. "
-                    + "Name a dataset of other rows as 'evaluation', or write standardize: { mean: …, deviation: … }, local or none."
+                $"{report.Source}: the network needs a scale; name other rows as 'evaluation', "
+                    + "or write standardize: { mean: …, deviation: … }, local or none. Gateways keep their sums secret in this job"
             );
         }
 

@@ -32,6 +32,8 @@ internal sealed class InMemoryJob(JobPlan plan)
 
     public IStartModel? Start { get; init; }
 
+    public bool Repeats { get; init; }
+
     public RecordingObserver Observer { get; init; } = new();
 
     /// <summary>Takes the lines that an agent would not publish; null leaves them to the observer.</summary>
@@ -66,6 +68,7 @@ internal sealed class InMemoryJob(JobPlan plan)
             LocalLog = LocalLog,
             Replay = Replay,
             Start = Start,
+            Repeats = Repeats,
             Time = Time,
             ComputeLimit = 16,
         };

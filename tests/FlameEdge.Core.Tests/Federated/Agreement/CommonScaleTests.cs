@@ -345,10 +345,9 @@ public sealed class CommonScaleTests : TemporaryFiles
                 Standardize = new(),
             }
         );
-        plan = new(plan.Job with { Fleet = new() { Repeat = TimeSpan.FromDays(30) } }, plan.Workers);
         var state = new MemoryStateStore();
 
-        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state);
+        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state, repeats: true);
 
         var stored = await new DescriptionStore(state, plan.Top!.Id.Value).ReadAsync(TestContext.Current.CancellationToken);
         Assert.Equal([lacking], DescriptionStore.Parse(stored!).Unlearned);
@@ -434,7 +433,8 @@ public sealed class CommonScaleTests : TemporaryFiles
     private async Task<RecordingObserver> RunApartAsync(
         JobPlan plan,
         Func<WorkerPlan, IDescribedDatasets> datasetsOf,
-        IStateStore? state = null
+        IStateStore? state = null,
+        bool repeats = false
     )
     {
         var hub = new MemoryHub();
@@ -442,6 +442,7 @@ public sealed class CommonScaleTests : TemporaryFiles
             .Workers.Select(worker => new InMemoryJob(plan)
             {
                 Hub = hub,
+                Repeats = repeats,
                 Workers = [worker.Id],
                 Datasets = datasetsOf(worker),
                 State = state ?? new MemoryStateStore(),
