@@ -6,11 +6,13 @@
 . tests/long/service-checks.sh
 # shellcheck source=tests/long/upgrade-secured.sh
 . tests/long/upgrade-secured.sh
+# shellcheck source=tests/long/upgrade-stored.sh
+. tests/long/upgrade-stored.sh
 
 # ./test long upgrade [--order documented|reverse] [--fleet plain|secured]
-# A fleet of 0.5.0 has a standby, three gateways, a running job, and an open alarm about a borrowed fault. It is upgraded program by
-# program. Fails if the alarm ends, the fault is forgotten, a round closes too early, a message lacks its remedy, or the job ends with
-# other bits than an undisturbed run of 0.5.0. Without --order, it takes both orders. Needs mosquitto, its clients and jq.
+# A fleet of 0.5.0 has a standby, three gateways, a running and a repeating job, and an open alarm about a borrowed fault.
+# It is upgraded program by program. Fails if the alarm ends, anything stored is lost, a round closes too early, a message lacks its remedy,
+# or the job ends with other bits than an undisturbed run of 0.5.0. Without --order, it takes both orders. Needs mosquitto and jq.
 # The secured fleet has certificates, rights and a bridge, which are upgraded last. It takes only the documented order.
 upgrade() {
   local order='' fleet=''
@@ -51,6 +53,7 @@ upgrade_fleet() {
   echo 'ok: the job has the bits of an undisturbed run'
   check 'no upgrade is left' problems_are '[]'
   "${variant}_last_steps"
+  require_all_stored
   require_alarm 'the whole upgrade'
   rm gw-2/worn
   check 'the alarm ends after the repair' grep -qx 0 alarms
@@ -144,6 +147,7 @@ start_old_fleet() {
   touch gw-2/worn
   check 'gw-2 raises the alarm' has_alarm
   record_alarms
+  store_with_old_fleet
   submit_presses disturbed
   check 'the job runs' job_is '.round >= 3'
 }
