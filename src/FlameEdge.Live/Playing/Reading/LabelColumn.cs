@@ -1,4 +1,5 @@
 using FlameEdge.Data.Csv;
+using FlameEdge.Live.Classifying;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -39,5 +40,5 @@ internal static class LabelColumn
         && words.TrueForAll(static word => s_nouns.Contains(word) || s_besideNouns.Contains(word));
 
     private static bool HasLabels(TextColumn? column) =>
-        column is { Distinct.Count: <= MaxLabels } && column.Distinct.Any(static text => text.Length > 0 && LabelledFaults.IsSound(text));
+        column is { Distinct.Count: <= MaxLabels } && column.Distinct.Any(static text => text.Length > 0 && LabelWords.IsSound(text));
 }

@@ -1,5 +1,5 @@
+using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Playing.Scoring;
-using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Playing.Reading;
 
@@ -8,43 +8,16 @@ namespace FlameEdge.Live.Playing.Reading;
 /// </summary>
 internal static class LabelledFaults
 {
-    private static readonly HashSet<string> s_soundWords = new(StringComparer.OrdinalIgnoreCase)
-    {
-        string.Empty,
-        "0",
-        "0.0",
-        "0,0",
-        "-",
-        "no",
-        "false",
-        "none",
-        "ok",
-        "good",
-        "normal",
-        "healthy",
-        "usual",
-        "sound",
-        "nominal",
-        "pass",
-        "passed",
-        "faultless",
-    };
-
-    private static readonly HashSet<string> s_negations = Words.Set("no not non without free");
-    private static readonly HashSet<string> s_faultWords = Words.Set(
-        "failure failures failed fail fault faults faulty error errors anomaly alarm defect defective damage broken leak"
-    );
-
     /// <summary>Finds the faults in a recording.</summary>
     /// <param name="soundClass">An additional label that means healthy; null for none.</param>
     /// <param name="notes">Receives a note that lists which labels count as faults.</param>
     public static IReadOnlyList<KnownFault> Of(RecordedRows rows, string? soundClass, ICollection<string> notes)
     {
         var counts = rows.Read().CountBy(static row => row.Label).ToDictionary();
-        bool[] isSound = [.. rows.Labels.Select(label => IsSound(label) || label == soundClass)];
+        bool[] isSound = [.. rows.Labels.Select(label => LabelWords.IsSound(label) || label == soundClass)];
         if (!counts.Keys.Any(label => isSound[label]))
         {
-            isSound[counts.MaxBy(pair => (!Words.Of(rows.Labels[pair.Key]).Exists(s_faultWords.Contains), pair.Value)).Key] = true;
+            isSound[counts.MaxBy(pair => (!LabelWords.NamesFault(rows.Labels[pair.Key]), pair.Value)).Key] = true;
         }
 
         var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
@@ -73,9 +46,4 @@ internal static class LabelledFaults
 
         return faults;
     }
-
-    /// <summary>True for a label that means healthy: "no failure" and "fault-free" do, but "no flow" and "not ok" are faults.</summary>
-    public static bool IsSound(string label) =>
-        s_soundWords.Contains(label)
-        || (Words.Of(label) is [_, _] words && words.Exists(s_negations.Contains) && words.Exists(s_faultWords.Contains));
 }

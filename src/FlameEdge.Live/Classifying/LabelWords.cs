@@ -1,0 +1,42 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Classifying;
+
+/// <summary>Tells from its words whether a label means a healthy machine or a fault.</summary>
+internal static class LabelWords
+{
+    private static readonly HashSet<string> s_soundWords = new(StringComparer.OrdinalIgnoreCase)
+    {
+        string.Empty,
+        "0",
+        "0.0",
+        "0,0",
+        "-",
+        "no",
+        "false",
+        "none",
+        "ok",
+        "good",
+        "normal",
+        "healthy",
+        "usual",
+        "sound",
+        "nominal",
+        "pass",
+        "passed",
+        "faultless",
+    };
+
+    private static readonly HashSet<string> s_negations = Words.Set("no not non without free");
+    private static readonly HashSet<string> s_faultWords = Words.Set(
+        "failure failures failed fail fault faults faulty error errors anomaly alarm defect defective damage broken leak"
+    );
+
+    /// <summary>True for a label with a word such as "failure" or "leak".</summary>
+    public static bool NamesFault(string label) => Words.Of(label).Exists(s_faultWords.Contains);
+
+    /// <summary>True for a label that means healthy: "no failure" and "fault-free" do, but "no flow" and "not ok" are faults.</summary>
+    public static bool IsSound(string label) =>
+        s_soundWords.Contains(label)
+        || (Words.Of(label) is [_, _] words && words.Exists(s_negations.Contains) && words.Exists(s_faultWords.Contains));
+}
