@@ -32,6 +32,10 @@ internal static class LabelWords
         "failure failures failed fail fault faults faulty error errors anomaly alarm defect defective damage broken leak"
     );
 
+    /// <summary>The labels that do not mean healthy. Without a healthy one they may be modes or products, so none is a fault.</summary>
+    public static IEnumerable<string> FaultsAmong(IReadOnlyList<string> labels) =>
+        labels.Any(IsSound) ? labels.Where(static label => !IsSound(label)) : [];
+
     /// <summary>True for a label with a word such as "failure" or "leak".</summary>
     public static bool NamesFault(string label) => Words.Of(label).Exists(s_faultWords.Contains);
 

@@ -13,7 +13,7 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
     {
         var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
         var before = written.Before is { } word && names.Find(word) is { } place ? classes[place] : null;
-        if (written.Before is { } wrong && (before is null || RaisesAlarm(before, terms)))
+        if (written.Before is { } wrong && (before is null || RaisesAlarm(before, classes, terms)))
         {
             return (null, $"'before' is {ReceivedText.Quote(wrong)}; write a class of the dataset that raises no alarm, or leave it out");
         }
@@ -23,7 +23,7 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
         {
             bool? isUsual =
                 written.Class == "usual" ? true
-                : written.Class == "unusual" || RaisesAlarm(found, terms) ? false
+                : written.Class == "unusual" || RaisesAlarm(found, classes, terms) ? false
                 : null;
             return (new(found, isUsual, AddsClass: false, before), null);
         }
@@ -31,7 +31,7 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
         if (written.Add && terms.Added is { } added)
         {
             var name = ComposedText.Of(written.Class.Trim());
-            bool? isUsual = terms.ChosenClasses is null || RaisesAlarm(name, terms) ? false : null;
+            bool? isUsual = terms.ChosenClasses is null || RaisesAlarm(name, classes, terms) ? false : null;
             return added.Problem(name, terms.Classes) is { } why ? (null, why) : (new(name, isUsual, AddsClass: true, before), null);
         }
 
@@ -55,6 +55,6 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
             Before = Before,
         };
 
-    private static bool RaisesAlarm(string? name, MonitorRules terms) =>
-        name is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(name));
+    private static bool RaisesAlarm(string? name, IReadOnlyList<string> classes, MonitorRules terms) =>
+        name is not null && terms.AlarmClasses(classes).Select(ComposedText.Of).Contains(ComposedText.Of(name));
 }

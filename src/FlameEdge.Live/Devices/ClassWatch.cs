@@ -34,7 +34,7 @@ internal sealed class ClassWatch
         _terms = terms;
         Hints = new(terms);
         var last = memory is null ? new() : memory.Classes ?? OfReleased(memory);
-        foreach (var held in (last.Held ?? []).Where(held => terms.AlarmClasses.Contains(terms.NameOf(held.Name))))
+        foreach (var held in (last.Held ?? []).Where(held => terms.NamesNoClass || RaisesAlarm(terms.NameOf(held.Name))))
         {
             var state = HeldState.Of(terms.RaiseAfter, terms.ClearAfter, held.State, now);
             _faults.Add(
@@ -112,7 +112,7 @@ internal sealed class ClassWatch
             : null;
 
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
-    public bool ShowsFault => Class is { } name && Find(name)?.IsCorrected != true && _terms.AlarmClasses.Contains(name);
+    public bool ShowsFault => Class is { } name && Find(name)?.IsCorrected != true && RaisesAlarm(name);
 
     /// <summary>True if the last window shows a class of the alarm.</summary>
     public bool ShowsAlarmed => Class is { } name && Find(name)?.IsAlarm == true;
@@ -140,7 +140,7 @@ internal sealed class ClassWatch
 
         // A guess of a neighbour's model raises no alarm until that model has been right at this site.
         Show(named, named is { IsGuess: false } known && model.IsSure(known) ? known.Class : null);
-        if (Class is { } name && Find(name) is null && _terms.AlarmClasses.Contains(name))
+        if (Class is { } name && Find(name) is null && RaisesAlarm(name))
         {
             Begin(name);
         }
@@ -304,6 +304,8 @@ internal sealed class ClassWatch
             }
         }
     }
+
+    private bool RaisesAlarm(string? name) => _terms.AlarmClasses(_model?.Classes ?? []).Contains(name);
 
     private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.IsCalled(name));
 

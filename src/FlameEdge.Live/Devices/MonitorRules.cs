@@ -107,8 +107,12 @@ internal sealed record MonitorRules
     /// <summary>The classes that the settings choose for alarms; null for all but the first.</summary>
     public IReadOnlyList<string>? ChosenClasses { get; init; }
 
-    /// <summary>Classes that raise an alarm at present.</summary>
-    public IEnumerable<string> AlarmClasses => ChosenClasses?.Select(NameOf).OfType<string>() ?? AllClasses.Skip(1);
+    /// <summary>True if the settings name no class, so that only the model's names show which are faults.</summary>
+    public bool NamesNoClass => ChosenClasses is null && Classes.Count == 0;
+
+    /// <summary>The classes that raise an alarm at present, while the model knows these.</summary>
+    public IEnumerable<string> AlarmClasses(IReadOnlyList<string> known) =>
+        NamesNoClass ? LabelWords.FaultsAmong(known) : ChosenClasses?.Select(NameOf).OfType<string>() ?? AllClasses.Skip(1);
 
     /// <summary>The present name of a class; null if people have removed it.</summary>
     public string? NameOf(string name) => Added is { } added ? added.Changes.NameOf(name, Classes) : name;

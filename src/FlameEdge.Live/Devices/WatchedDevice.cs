@@ -339,7 +339,7 @@ internal sealed partial class WatchedDevice
     {
         _clock.NoteWindow(now);
         named =
-            named is { } fault && model.IsLive && _terms.AlarmClasses.Contains(fault.Class) && _usual.Comparer.IsExplained(features)
+            named is { } fault && model.IsLive && _terms.AlarmClasses([]).Contains(fault.Class) && _usual.Comparer.IsExplained(features)
                 ? null
                 : named;
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));

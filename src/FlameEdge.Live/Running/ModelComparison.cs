@@ -37,7 +37,7 @@ internal sealed class ModelComparison(DatasetMonitor monitor, IWindowHistory his
         var learned = await labelled.LearnedAsync(cancellationToken);
         var recent = await TrialWindowsAsync(cancellationToken);
         var givenUp = host.Models?.GivenUp?.GetValueOrDefault(monitor.Terms.Model ?? string.Empty);
-        var judge = new TrialJudge(current, tried, [.. monitor.Terms.AlarmClasses]) { GivenUp = givenUp ?? [] };
+        var judge = new TrialJudge(current, tried, [.. monitor.Terms.AlarmClasses(current.Classes)]) { GivenUp = givenUp ?? [] };
         return new(await Task.Run(() => judge.Fault(heldAside, learned, recent), cancellationToken), judge.Compared);
     }
 

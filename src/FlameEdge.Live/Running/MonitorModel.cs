@@ -8,6 +8,7 @@ using FlameEdge.Live.Numbers;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Running;
 
@@ -90,7 +91,7 @@ internal sealed class MonitorModel
 
         await OpenAsync(cancellationToken);
         _described = _described with { Classes = _described.Classes?.Select(terms.NameOf).OfType<string>().Distinct().ToList() };
-        var alarms = _described.Classes?.Intersect(terms.AlarmClasses).ToList();
+        var alarms = _described.Classes?.Intersect(terms.AlarmClasses(_described.Classes)).ToList();
         var now = _watch.Describe(_described with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
         var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
         if (!text.AsSpan().SequenceEqual(_posted))
@@ -160,17 +161,14 @@ internal sealed class MonitorModel
         _modelsUsed++;
         _described = _described with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
-        WarnOfOtherClasses(opened.Classes);
+        WarnOfOtherClasses(_monitor.Model.IsLive ? [] : _described.Classes ?? []);
     }
 
     // Settings with only the healthy class name no faults. So the classes that the model learned at other agents become faults here too.
     private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
     {
-        // The classes of folders are sorted by name, so the healthy one need not be the first.
-        if (
-            _monitor.Terms is not { Classes: [var healthy] named, Added: { } added } terms
-            || !known.Take(terms.IsMedia ? known.Count : 1).Contains(healthy)
-        )
+        // The classes of files and folders are sorted by name, so the healthy one need not be the first.
+        if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } terms || !known.Contains(healthy))
         {
             return;
         }
@@ -184,15 +182,17 @@ internal sealed class MonitorModel
         }
     }
 
-    // The names of folders and those in the settings are written apart, and a typo would let bad parts pass.
+    // The names in files and those in the settings are written apart, and a typo would let faults pass.
     private void WarnOfOtherClasses(IReadOnlyList<string> known)
     {
-        if (_monitor.Terms is { IsMedia: true, ChosenClasses: null } terms && known.Except(terms.AllClasses).ToList() is [_, ..] others)
+        var terms = _monitor.Terms;
+        var isSettled = terms.ChosenClasses is not null || (terms.NamesNoClass && known.Any(LabelWords.IsSound));
+        if (!isSettled && known.Select(ComposedText.Of).Except(terms.AllClasses.Select(ComposedText.Of)).ToList() is [_, ..] others)
         {
             var names = string.Join(", ", others.Take(MaxNamed).Select(static name => ReceivedText.Quote(name)));
             _host.Tell(
-                $"the monitor of '{terms.Dataset}' raises no alarm for {names}, "
-                    + "which its model knows; list them in the dataset's 'classes', after the class of good parts"
+                $"the monitor of '{terms.Dataset}' raises no alarm for {names}, which its model knows; "
+                    + $"list them in the dataset's 'classes', after the {(terms.IsMedia ? "class of good parts" : "healthy class")}"
             );
         }
     }

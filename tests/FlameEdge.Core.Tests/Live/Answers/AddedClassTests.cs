@@ -133,6 +133,40 @@ public sealed class AddedClassTests
         Assert.Equal(hasAlarm ? "class" : null, saw.Alarm?.Kind);
     }
 
+    [Theory]
+    [InlineData("ok", "belt ok bearing", "belt bearing")]
+    [InlineData("", "belt OK bearing", "belt bearing")]
+    [InlineData("", "no-failure bearing", "bearing")]
+    public async Task The_faults_of_a_model_from_files_raise_alarms_that_survive_a_restart(string classes, string ofModel, string faults)
+    {
+        var saw = await StartAsync([.. classes.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+        await OfferAsync(saw, LimitModel.File(3, ofModel.Split(' ')));
+
+        await saw.PlayAsync(60, Worn);
+        var id = saw.Alarm?.Id;
+        await saw.Run.RestartAsync();
+        await OfferAsync(saw, LimitModel.File(3, ofModel.Split(' ')));
+        await saw.PlayAsync(120, Worn);
+
+        Assert.Equal(("class", id), (saw.Alarm?.Kind, saw.Alarm?.Id));
+        Assert.Equal(faults.Split(' '), saw.Model.Alarms!);
+        Assert.DoesNotContain(saw.Run.Log, static line => line.Contains("raises no alarm", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", "idle running")]
+    [InlineData("ok belt", "ok bearing")]
+    public async Task The_log_names_the_classes_of_a_model_that_raise_no_alarm(string classes, string ofModel)
+    {
+        var saw = await StartAsync([.. classes.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+        await OfferAsync(saw, LimitModel.File(3, ofModel.Split(' ')));
+
+        await saw.PlayAsync(60, Worn);
+
+        Assert.Null(saw.Alarm);
+        Assert.Matches($"raises no alarm for .*{ofModel.Split(' ')[1]}.*after the healthy class", string.Join('\n', saw.Run.Log));
+    }
+
     [Fact]
     public async Task An_alarm_lists_a_class_that_is_added_while_it_lasts()
     {
