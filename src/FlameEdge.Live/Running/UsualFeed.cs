@@ -14,6 +14,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     private const int MaxBytes = 16 << 20;
     private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _kept = new(StringComparer.Ordinal);
     private IWindowLearner? _learner;
     private Dictionary<string, Race>? _races;
 
@@ -40,6 +41,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         foreach (var gone in _fed.Keys.Except(devices.Select(static device => device.Level), StringComparer.Ordinal).ToList())
         {
             _fed.Remove(gone);
+            _kept.Remove(gone);
             learner.SetUsual(gone, null);
         }
 
@@ -52,6 +54,11 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             );
             var usual = await ChooseAsync(level, most, cancellationToken);
             learner.SetUsual(level, usual);
+            if (usual is [{ IsOld: false }, ..] && usual.Count >= UsualWindow.Fewest && _kept.Add(level))
+            {
+                await KeepAsync(level, cancellationToken);
+            }
+
             _fed[level] = new(host.Time.GetTimestamp(), windows + WindowsUntilNext(usual, most, windows) ?? long.MaxValue);
         }
     }
@@ -92,7 +99,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     }
 
     /// <summary>
-    /// Adds the usual windows that are only in memory to the history of a young device, when its alarm for a class begins.
+    /// Adds the usual windows that are only in memory to the history of a young device: when it first has enough, and when an alarm begins.
     /// </summary>
     /// <remarks>The history has one window a minute. After a restart those would be too few to recognise the fault, or its end.</remarks>
     public async Task KeepAsync(string level, CancellationToken cancellationToken)

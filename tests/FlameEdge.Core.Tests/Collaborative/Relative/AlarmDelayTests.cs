@@ -37,20 +37,29 @@ public sealed class AlarmDelayTests
         }
     }
 
+    [Fact]
+    public async Task A_borrowed_fault_that_begins_just_after_a_kill_of_a_young_site_raises_its_alarm()
+    {
+        var played = NewRun();
+        var site = new TestSite(1, string.Empty, played.Time);
+        var helper = TestSite.Knowing(Seeds + 2, 60);
+        played.Learner = site.Rows;
+        for (var window = 1 - HealthyWindows; window <= FaultyWindows; window++)
+        {
+            await (window == -5 ? played.RestartAsync() : Task.CompletedTask);
+            var values = site.Machine.Window(window > 0 ? Leak : Healthy);
+            site.Rows.See(TestSite.Device, values);
+            await played.PlayAsync(s_window, s_window, (TestSite.Device, () => values));
+            site.Borrow(helper);
+        }
+
+        Assert.True(HasAlarm(played));
+    }
+
     // The seed chooses the levels and the noise of both machines, and the random numbers of both sites.
     private static async Task<int> WindowsUntilAlarmAsync(int seed, int labelled, string settings)
     {
-        var played = new PlayedRun(
-            new() { Dataset = "plant", Model = "plant" },
-            new()
-            {
-                Name = "plant",
-                Fields = [.. Fields],
-                Features = ["mean"],
-                DeviceLevel = 1,
-                Classes = [.. TestSite.Classes],
-            }
-        );
+        var played = NewRun();
         var site = new TestSite(seed, settings, played.Time);
         var helper = TestSite.Knowing(Seeds + (2 * seed), 60);
         played.Learner = site.Rows;
@@ -77,6 +86,19 @@ public sealed class AlarmDelayTests
 
         return Never;
     }
+
+    private static PlayedRun NewRun() =>
+        new(
+            new() { Dataset = "plant", Model = "plant" },
+            new()
+            {
+                Name = "plant",
+                Fields = [.. Fields],
+                Features = ["mean"],
+                DeviceLevel = 1,
+                Classes = [.. TestSite.Classes],
+            }
+        );
 
     private static bool HasAlarm(PlayedRun played) =>
         played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
