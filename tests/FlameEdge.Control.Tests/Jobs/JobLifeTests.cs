@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Problems;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
@@ -54,6 +55,7 @@ public class JobLifeTests
         fleet.PostOfJob("demo", TopAgent(fleet), BulletinKind.State, """{"state":"failed","round":1,"rounds":5,"reason":"no quorum"}""");
         fleet.Review();
         Assert.Equal((JobPhase.Failed, "no quorum"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Contains("'flame-edge job resume demo'", Assert.Single(JobProblems.Find(fleet.Core)).Text, StringComparison.Ordinal);
     }
 
     [Theory]

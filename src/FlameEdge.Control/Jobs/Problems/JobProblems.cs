@@ -57,7 +57,8 @@ internal static class JobProblems
             _ => "has failed",
         };
         var reason = RetainedForm.Cut(record.Reason, LongestReason)?.TrimEnd('.') ?? "no reason was reported";
-        return $"{what} {outcome}: {reason}. See 'flame-edge job show {record.Job}', and submit it again. "
+        var remedy = record.Outcome is JobPhase.Failed ? $"go on with 'flame-edge job resume {record.Job}'" : "submit it again";
+        return $"{what} {outcome}: {reason}. See 'flame-edge job show {record.Job}', and {remedy}. "
             + $"To give it up, run 'flame-edge job stop {record.Job}'";
     }
 }
