@@ -23,7 +23,7 @@ internal sealed class ControllerConfigs
         Agents = agents;
     }
 
-    /// <summary>Agents that have announced themselves.</summary>
+    /// <summary>Agents that have announced themselves. The controller remembers lost ones if the broker has started empty.</summary>
     public IReadOnlyList<string> Agents { get; }
 
     /// <summary>Checks that the controller answers, then reads the retained configurations.</summary>
@@ -63,7 +63,7 @@ internal sealed class ControllerConfigs
             known[other.Topic with { Kind = BulletinKind.Config }] = active;
         }
 
-        return new(session, known, [.. FleetReading.Of(notices).Select(reading => reading.Birth.Agent)]);
+        return new(session, known, [.. FleetReading.Of(notices).Select(reading => reading.Birth.Agent).Union(session.Lost)]);
     }
 
     /// <summary>

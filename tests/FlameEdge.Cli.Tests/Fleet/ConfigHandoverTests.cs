@@ -1,4 +1,5 @@
 using FlameEdge.Agent;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
@@ -21,6 +22,22 @@ public sealed class ConfigHandoverTests(LiveFleet fleet) : IClassFixture<LiveFle
         await fleet.UntilNothingStandsAsync("old");
         Says("later: published", await fleet.AskAsync("fleet", "config", "later", "--like", "old", "--set", "labels.line=two"));
         Says("""later: {"labels":{"site":"north","line":"two"}}""", await fleet.AskAsync("fleet", "config", "later"));
+    }
+
+    [Fact]
+    public async Task A_gateway_that_is_gone_can_be_replaced_after_the_broker_has_started_empty()
+    {
+        await using var own = new LiveFleet();
+        await own.InitializeAsync();
+        await using (await own.JoinAsync("gone"))
+        {
+            await own.RunAsync("fleet", "config", "gone", "--set", "labels.site=north");
+        }
+
+        await own.EmptyBrokerAsync("edge-1");
+
+        var replaced = await Eventually.ValueAsync(() => own.AskAsync("fleet", "replace", "gone", "new"), static outcome => outcome.Code == 0);
+        Says("new replaces gone", replaced);
     }
 
     [Theory]
