@@ -161,7 +161,7 @@ internal sealed class MonitorModel
         _modelsUsed++;
         _described = _described with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
-        WarnOfOtherClasses(_monitor.Model.IsLive ? [] : _described.Classes ?? []);
+        WarnOfOtherClasses(opened is LearnerClassifier ? [] : _described.Classes ?? []);
     }
 
     // Settings with only the healthy class name no faults. So the classes that the model learned at other agents become faults here too.

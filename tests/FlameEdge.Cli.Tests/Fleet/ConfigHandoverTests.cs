@@ -36,7 +36,10 @@ public sealed class ConfigHandoverTests(LiveFleet fleet) : IClassFixture<LiveFle
 
         await own.EmptyBrokerAsync("edge-1");
 
-        var replaced = await Eventually.ValueAsync(() => own.AskAsync("fleet", "replace", "gone", "new"), static outcome => outcome.Code == 0);
+        var replaced = await Eventually.ValueAsync(
+            () => own.AskAsync("fleet", "replace", "gone", "new"),
+            static outcome => outcome.Code == 0
+        );
         Says("new replaces gone", replaced);
     }
 
