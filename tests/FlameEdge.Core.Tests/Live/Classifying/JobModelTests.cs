@@ -341,6 +341,9 @@ public class JobModelTests
                 Dataset = "presses",
                 SilentAfter = "never",
                 Model = model,
+
+                // The windows show the fault by turns, so an alarm for it would leave none to compare.
+                Alarm = { Classes = [] },
             },
             open: LimitModel.Open
         );
