@@ -101,7 +101,7 @@ public sealed record AgentBirth
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 
     /// <summary>
-    /// The agent's last ten log lines about sensors and monitors, as many as fit. Missing on a metered link, or without <c>history</c>.
+    /// The agent's last ten log lines about sensors and monitors, as many as fit. Missing on a metered line, or without <c>history</c>.
     /// </summary>
     public IReadOnlyList<AgentLogLine>? Log { get; init; }
 

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Gates;
 
 /// <summary>
-/// Enforces the daily byte limit. No worker runs once it is used up. On a metered link, a worker starts only if enough bytes are left for
+/// Enforces the daily byte limit. No worker runs once it is used up. On a metered line, a worker starts only if enough bytes are left for
 /// it.
 /// </summary>
 /// <param name="dailyBytes">Bytes a day, both ways.</param>
@@ -28,7 +28,7 @@ internal sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget
 
         return isMetered && needs > left && !sources.Running().Contains((job.Name, worker.Id))
             ? new(
-                $"bytes a day: needs {Figures.Megabytes(needs)}, {Figures.Megabytes(left)} are left on this metered link; starts tomorrow",
+                $"bytes a day: needs {Figures.Megabytes(needs)}, {Figures.Megabytes(left)} are left on this metered line; starts tomorrow",
                 IsForGood: false
             )
             : null;

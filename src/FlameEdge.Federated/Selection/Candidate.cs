@@ -26,6 +26,6 @@ public sealed record Candidate
     /// <summary>How many times the trainer was chosen.</summary>
     public int TimesSelected { get; init; }
 
-    /// <summary>The cost of the trainer's round, in the budget's unit, such as bytes on a metered link or joules of a battery.</summary>
+    /// <summary>The cost of the trainer's round, in the budget's unit, such as bytes on a metered line or joules of a battery.</summary>
     public double Cost { get; init; }
 }

@@ -174,7 +174,7 @@ public sealed class MomentGateTests : GateBench
             Judge(Assert.Single(WorkGates.Of(asked, budget, Sources, clock)), new() { DailyBytes = needed });
 
         Assert.Null(Ask(limits, 4_000_000));
-        Assert.Equal("bytes a day: needs 5 MB, 4 MB are left on this metered link; starts tomorrow", Ask(limits, 5_000_000)?.Reason);
+        Assert.Equal("bytes a day: needs 5 MB, 4 MB are left on this metered line; starts tomorrow", Ask(limits, 5_000_000)?.Reason);
         Assert.Null(Ask(limits with { IsMetered = false }, 5_000_000));
         Assert.True(Ask(limits, 11_000_000)?.IsForGood);
         Start();
