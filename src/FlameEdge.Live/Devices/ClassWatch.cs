@@ -149,7 +149,8 @@ internal sealed class ClassWatch
         {
             var fault = _faults[at];
             fault.Take(IsLost(fault) && !fault.IsCalled(Class) ? null : named, Class, missing);
-            if (!model.MayName(fault.Name, _terms) && !fault.Former.Any(former => model.MayName(former, _terms)))
+            var isKnown = model.MayName(fault.Name, _terms) || fault.Former.Any(former => model.MayName(former, _terms));
+            if (!isKnown || IsNoFault(fault.Name))
             {
                 _faults.RemoveAt(at);
             }
@@ -306,6 +307,9 @@ internal sealed class ClassWatch
     }
 
     private bool RaisesAlarm(string? name) => _terms.AlarmClasses(_model?.Classes ?? []).Contains(name);
+
+    // Without classes in the settings, only a model can tell that a stored class is no fault.
+    private bool IsNoFault(string name) => _terms.NamesNoClass && _model is { Classes.Count: > 0 } && !RaisesAlarm(name);
 
     private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.IsCalled(name));
 

@@ -168,6 +168,23 @@ public sealed class AddedClassTests
     }
 
     [Fact]
+    public async Task An_alarm_for_a_mode_ends_when_the_dataset_lists_no_classes_any_more()
+    {
+        var saw = await StartAsync(["idle", "running"]);
+        await OfferAsync(saw, LimitModel.File(3, "idle", "running"));
+        await saw.PlayAsync(60, Worn);
+        Assert.Equal("class", saw.Alarm?.Kind);
+
+        saw.Run.Dataset.Classes.Clear();
+        await saw.Run.RestartAsync();
+        await OfferAsync(saw, LimitModel.File(3, "idle", "running"));
+        await saw.PlayAsync(120, Worn);
+
+        Assert.Null(saw.Alarm);
+        Assert.Equal(("running", "removed"), (saw.State.Class, saw.State.Ended?.Reason));
+    }
+
+    [Fact]
     public async Task An_alarm_lists_a_class_that_is_added_while_it_lasts()
     {
         var saw = await StartAsync();
