@@ -29,13 +29,13 @@ internal static class FirstRow
 
         // Names such as wavelengths or years lie far from the values below them, or have another unit.
         var columns = Columns(layout).ToLookup(static one => CsvLayout.IsNumber(one.Top));
-        var isMeasured = AreMeasured([.. columns[true]]);
+        var unlike = columns[false].Where(static one => !IsLike(one.Top, one.Below)).ToList();
         return columns[true].Any()
             && columns[true].Count(static one => IsNear(one.Top, one.Below)) * 2 >= columns[true].Count()
-            && columns[false].All(one => IsLike(one.Top, one.Below) || (isMeasured && !TimeStamps.IsTime(one.Below[0])));
+            && (unlike is [] || (unlike is [var text] && !TimeStamps.IsTime(text.Below[0]) && AreMeasured([.. columns[true]])));
     }
 
-    // Such numbers show a row even if its texts occur in no other, as a rare class does. Names such as frequencies are in order.
+    // Such numbers show a row even if one text occurs in no other, as a rare class does. Names such as frequencies are in order.
     private static bool AreMeasured((string Top, string[] Below)[] columns)
     {
         var values = Array.ConvertAll(columns, static one => NumberOf(one.Top).Value);
@@ -43,8 +43,14 @@ internal static class FirstRow
             values.Length > FewNumbers && (values.SequenceEqual(values.Order()) || values.SequenceEqual(values.OrderDescending()));
         return !areInOrder
             && !Array.TrueForAll(values, double.IsInteger)
-            && Array.TrueForAll(columns, static one => IsNear(one.Top, one.Below));
+            && Array.TrueForAll(columns, static one => IsNear(one.Top, one.Below) && HasDecimalsOf(one.Top, one.Below));
     }
+
+    // A logger writes all rows alike, but names such as 2.5 and 10 have only the decimals that they need.
+    private static bool HasDecimalsOf(string top, string[] below) => Array.Exists(below, cell => Decimals(cell) == Decimals(top));
+
+    private static int Decimals(string cell) =>
+        cell.AsSpan().LastIndexOfAny('.', ',') is >= 0 and var mark ? cell.Skip(mark + 1).TakeWhile(char.IsAsciiDigit).Count() : 0;
 
     private static IEnumerable<(string Top, string[] Below)> Columns(CsvLayout layout) =>
         layout.Top.Select((top, at) => (Top: top, Below: Below(layout, at))).Where(static one => IsFilled(one.Top) && one.Below.Length > 0);

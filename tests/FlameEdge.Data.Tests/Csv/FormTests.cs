@@ -177,6 +177,8 @@ public class FormTests : TemporaryFiles
     [InlineData("5,7,state\n4,8,ok\n6,6,worn\n", "5")]
     [InlineData("5,7,ok\n4,8,ok\n6,6,worn\n", "column1")]
     [InlineData("5.5,7,rare\n4.5,8,ok\n6.5,6,worn\n", "column1")]
+    [InlineData("site,2.5,10\nnorth,2.1,8.4\nsouth,4.0,12.5\n", "site")]
+    [InlineData("sample,0.5,1.0,grade\ns1,0.4,2.5,fine\ns2,3.1,0.7,coarse\n", "sample")]
     [InlineData("id,0.1,0.2,0.3,0.4\na,0,0,0,0\nb,0.5,0.5,0.5,0.5\n", "id")]
     [InlineData("time,2.5,10\n2026-01-01 10:00,2,8\n2026-01-01 11:00,4,12\n", "time")]
     [InlineData("2026-01-01 10:00,7\n2026-01-01 11:00,8\n2026-01-01 12:00,6\n", "column1")]
