@@ -1,6 +1,7 @@
 using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Hosting;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
@@ -57,7 +58,7 @@ internal sealed class DataCheck
             }
             else
             {
-                check.Read(dataset, cancellationToken);
+                check.Read(plan, dataset, cancellationToken);
             }
 
             progress.Report("checking", (done + 1.0) / used.Count);
@@ -86,7 +87,7 @@ internal sealed class DataCheck
     private static IEnumerable<string> FilesOf(DatasetSpec dataset) =>
         dataset.Source is { } source ? source.Paths.Concat(source.LabelsPath is { } labels ? [labels] : []) : [];
 
-    private void Read(DatasetSpec dataset, CancellationToken cancellationToken)
+    private void Read(JobPlan plan, DatasetSpec dataset, CancellationToken cancellationToken)
     {
         try
         {
@@ -100,7 +101,11 @@ internal sealed class DataCheck
             var isPooled = dataset.Standardize.Kind == "pooled";
             var alone = isPooled ? dataset with { Standardize = new() { Kind = "local" } } : dataset;
             _loader.Read(dataset, loader => loader.Load(alone), cancellationToken);
-            _reports.Add(_loader.Read(dataset, loader => loader.Survey(dataset), cancellationToken));
+            var needsSums = dataset.OffersScale && HeldScores.IsSecret(plan.Job) && plan.Workers.Any(one => one.Dataset == dataset.Id);
+            var report = _loader.Read(dataset, loader => loader.Survey(dataset with { ReportsSums = needsSums }), cancellationToken);
+            _reports.Add(DefaultScale.Withdraw(report));
+            DataRefusals.RequireSameUnits(report);
+            _ = SecretScale.Withhold(plan, report);
             if (isPooled)
             {
                 _pools.TryAdd(dataset.Standardize.Pool, dataset);

@@ -31,8 +31,7 @@ internal static class FileUnits
                     + $"but {Path.GetFileName(first.Path):shown} has it in {first.Unit}. {ColumnUnits.Remedy:shown}";
                 report = report with
                 {
-                    MixedUnit = name,
-                    MixedUnitText = mixed.Whole,
+                    MixedUnit = mixed,
                     Warnings = [.. report.Warnings, $"{mixed.Whole}."],
                     WarningsForOthers = [.. report.WarningsForOthers, $"{mixed.ForOthers}."],
                 };

@@ -173,6 +173,12 @@ internal sealed partial class DataAgreement(
         var offers = dataset.OffersScale && _knowsScales;
         var hasSums = dataset.IsScored ? offers && SecretScale.IsOfEvaluation(plan) : offers || !IsSecret;
         var found = await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = hasSums, OffersScale = offers }, cancellationToken);
+        if (found is not null && _knowsScales)
+        {
+            // The aggregator cannot refuse a trainer that comes late or sends no report.
+            DataRefusals.RequireSameUnits(found.By(DataRules.Current).Report);
+        }
+
         WarnOnce((found?.By(DataRules.Current).Report.FloorNotes ?? []).Select(note => $"{dataset.Id} on {worker.RunsOn}: {note}."));
         return found?.With(report => CanoeClasses.AddTo(SecretScale.Withhold(plan, report), Job));
     }

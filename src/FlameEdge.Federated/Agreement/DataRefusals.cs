@@ -16,22 +16,32 @@ internal static class DataRefusals
     /// <exception cref="DatasetException">The model would be wrong. The message gives the remedy.</exception>
     public static void Check(JobSpec job, DataDescription description, IReadOnlyList<SourceReport> sources)
     {
+        DataReport[] reports = [.. sources.Select(static source => source.Report)];
+        Array.ForEach(reports, RequireSameUnits);
         if (job.Rounds.Count == 0)
         {
             return;
         }
 
-        DataReport[] reports = [.. sources.Select(static source => source.Report)];
         var data = DataOf(description, sources);
         var fault = LostClass(data, reports)
             ?? OneOutput(job, data, reports)
             ?? MixedSeries(reports)
-            ?? MixedFiles(reports)
             ?? MixedUnits(description, reports)
             ?? DarkPictures(reports);
         if (fault is not null)
         {
             throw new DatasetException(fault);
+        }
+    }
+
+    /// <summary>Checks that the files of one dataset have each column in the same unit.</summary>
+    /// <exception cref="DatasetException">They do not.</exception>
+    public static void RequireSameUnits(DataReport report)
+    {
+        if (report.MixedUnit is { } fault)
+        {
+            throw DatasetException.Of(fault);
         }
     }
 
@@ -85,12 +95,6 @@ internal static class DataRefusals
             ? $"{mixed.Source}: column '{column}' names several series, and 'ahead' and 'lags' would mix them. "
                 + $"Give each series a file of its own, choose one with rows: {{ where: {{ {column}: NAME }} }}, "
                 + $"or make a dataset of each with partition: {{ kind: column, column: {column}, values: [NAME, NAME] }}"
-            : null;
-
-    private static string? MixedFiles(DataReport[] reports) =>
-        Array.Find(reports, static report => report.MixedUnit is not null) is { MixedUnit: { } column } mixed
-            ? mixed.MixedUnitText
-                ?? $"{mixed.Source}: its files have column '{Excerpt.Of(column)}' in different units. {ColumnUnits.Remedy}"
             : null;
 
     // A local scale makes the unit of a feature irrelevant, but not that of a label.

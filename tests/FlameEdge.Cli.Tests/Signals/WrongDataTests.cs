@@ -61,6 +61,24 @@ public sealed class WrongDataTests : IDisposable
         Assert.Matches($"b.csv: column '{named}", await RefusalAsync($"datasets: [{datasets}]\npredict: number\n{Softmax}"));
     }
 
+    [Theory]
+    [InlineData("°F", "", "b.csv: column 'heat' is in °F")]
+    [InlineData("°C", "privacy: { kind: client, clip: 1, noise: 1 }", "the network needs a scale")]
+    public async Task Validation_refuses_the_units_and_the_scale_that_a_run_refuses(string heat, string keys, string fault)
+    {
+        WriteUnits(heat, "kW");
+        _sites.Write(
+            "c.csv",
+            ["heat,flow,power", .. Enumerable.Range(0, 40).Select(row => $"{1 + (row % 9)}00.5,{row % 5}.5,{row % 11}.5")]
+        );
+        var files = "datasets: [{ name: a, path: [a.csv, b.csv, c.csv], label: { column: power, mean: 5, deviation: 3 } }]";
+
+        var check = await Outcome.OfAsync("job", "validate", _sites.WriteJob($"{files}\npredict: number\n{Softmax}\n{keys}"));
+
+        Assert.Contains(fault, check.Output + check.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.BadData, check.Code);
+    }
+
     [Fact]
     public async Task A_run_that_has_begun_resumes_with_a_warning_about_different_units()
     {

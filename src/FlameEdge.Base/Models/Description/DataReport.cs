@@ -156,12 +156,8 @@ public sealed record DataReport
     /// <summary>For each of <see cref="Units"/>, the number of lines that show it.</summary>
     internal IReadOnlyDictionary<string, int>? UnitLines { get; init; }
 
-    /// <summary>A column that the dataset's files have in different units; null for none.</summary>
-    [JsonInclude]
-    internal string? MixedUnit { get; init; }
-
-    /// <summary>Names these files and their units. It quotes the files, so it is not sent.</summary>
-    internal string? MixedUnitText { get; init; }
+    /// <summary>Names a column that the dataset's files have in different units; null for none. It is not sent.</summary>
+    internal Diagnostics.DataText? MixedUnit { get; init; }
 
     /// <summary>The classes of earlier runs that people have removed or corrected; null for none.</summary>
     [JsonInclude]

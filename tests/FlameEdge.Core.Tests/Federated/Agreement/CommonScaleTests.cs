@@ -323,6 +323,28 @@ public sealed class CommonScaleTests : TemporaryFiles
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_trainer_that_sends_no_report_refuses_files_with_different_units_unless_it_has_begun_with_them(bool hasBegun)
+    {
+        var rows = string.Concat(Enumerable.Range(0, 40).Select(static row => $"{row % 3},{row % 7},{(row % 7 > 3 ? "worn" : "ok")}\n"));
+        string[] paths =
+        [
+            Write("c.csv", $"temperature,load,state\n°C,kW,\n{rows}"),
+            Write("f.csv", $"temperature,load,state\n°F,kW,\n{rows}"),
+        ];
+        var plan = Changed(Secret(TestJobs.Flat(Devices, s_rounds, s_training with { LearningRate = 0.0001f })), dataset =>
+            dataset.Id == TestJobs.Test ? dataset : dataset with { Source = dataset.Source! with { Paths = paths } }
+        );
+        var state = hasBegun ? await BegunAsync(plan) : null;
+
+        var error = await Record.ExceptionAsync(() => RunApartAsync(plan, static _ => new FileDatasets(new()), state));
+
+        Assert.True(hasBegun == error is null, error?.Message);
+        Assert.Equal(hasBegun ? 0 : Devices, _faults.Count(static fault => fault.Contains("is in °F", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData(false, "broken")]
     [InlineData(true, "> 100")]
     public async Task A_repeating_run_whose_job_settles_the_data_records_the_class_without_rows(bool hasBands, string lacking)
