@@ -245,7 +245,7 @@ line_target() {
 
 # ./test long fuzz [SECONDS [TARGET…]]
 # Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 180. Then it runs the kept inputs again.
-# The targets are packets, codecs, canoe, state, notices, settings, data, samples, media, onnx and weights.
+# The targets are packets, codecs, canoe, state, notices, settings, data, bursts, history, samples, media, onnx and weights.
 # Only a run of all writes artifacts/reports/fuzz.md.
 # The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz, and the next run starts from them.
 # With 0 seconds, it only runs those again: use this after a mend.

@@ -14,6 +14,8 @@ internal static class AllTargets
         ["notices"] = NoticeParsers.All,
         ["settings"] = SettingsParsers.All,
         ["data"] = static () => [.. FileParsers.All(), .. PayloadParsers.All()],
+        ["bursts"] = BurstParsers.All,
+        ["history"] = HistoryParsers.All,
         ["samples"] = SampleParsers.All,
         ["media"] = MediaParsers.All,
         ["onnx"] = OnnxParsers.All,

@@ -63,7 +63,7 @@ internal static class FileParsers
                 "rows in JSON",
                 "Data.Csv.JsonRows",
                 () => [Parts.Of("[{'a':1,'b':'x'},{'b':null,'c':true}]"), Parts.Of("{'a':1}\n{'a':2}")],
-                input => JsonRows.Read(Scratch.Write("a.json", input)).Open().Dispose()
+                ReadJson
             ) with
             {
                 Editor = JsonEditor.Apply,
@@ -96,6 +96,12 @@ internal static class FileParsers
             )
             .Append(Enumerable.Range(0, 6).Select(static minute => $"{1_767_268_800 + (60 * minute)},{minute},{minute % 4}.5\n"))
             .Select(static rows => Parts.Of("at,a,label\n" + string.Concat(rows)));
+
+    private static void ReadJson(byte[] input)
+    {
+        using var rows = JsonRows.Read(Scratch.Write("a.json", input)).Open();
+        while (rows.Read() is not null) { }
+    }
 
     private static void LoadImages(byte[] input)
     {
