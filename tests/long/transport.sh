@@ -293,9 +293,10 @@ fuzz_parser() {
   fuzz_step plain seed "${@:1:3}" || exit 1
   echo "$commit | $4" >"$3/origin"
   # These switches leave the settings of the system as they are, and let AFL++ accept a program that it has not compiled.
+  # SharpFuzz passes the command line to dotnet to start its child, so that line must name the assembly.
   AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1 AFL_FAST_CAL=1 \
     AFL_FORKSRV_INIT_TMOUT=120000 afl-fuzz -i "$3/seeds" -o "$3/afl" -x "$3/dictionary" -t 60000 -G 65536 -V "$4" \
-    -- "$work/edges/FlameEdge.Fuzzing" fuzz "${@:1:3}" >"$3/log" 2>&1 || fail "AFL++ has failed: see $3/log"
+    -- dotnet "$work/edges/FlameEdge.Fuzzing.dll" fuzz "${@:1:3}" >"$3/log" 2>&1 || fail "AFL++ has failed: see $3/log"
 }
 
 # keep_inputs FOLDER FILE…: names each input by its hash, so that it is kept once.
