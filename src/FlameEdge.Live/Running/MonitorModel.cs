@@ -186,7 +186,7 @@ internal sealed class MonitorModel
     private void WarnOfOtherClasses(IReadOnlyList<string> known)
     {
         var terms = _monitor.Terms;
-        var isSettled = terms.ChosenClasses is not null || (terms.NamesNoClass && known.Any(LabelWords.IsSound));
+        var isSettled = terms.ChosenClasses is not null || (terms.NamesNoClass && known.Any(LabelWords.NamesHealthy));
         if (!isSettled && known.Select(ComposedText.Of).Except(terms.AllClasses.Select(ComposedText.Of)).ToList() is [_, ..] others)
         {
             var names = string.Join(", ", others.Take(MaxNamed).Select(static name => ReceivedText.Quote(name)));

@@ -155,6 +155,7 @@ public sealed class AddedClassTests
 
     [Theory]
     [InlineData("", "idle running")]
+    [InlineData("", "false true")]
     [InlineData("ok belt", "ok bearing")]
     public async Task The_log_names_the_classes_of_a_model_that_raise_no_alarm(string classes, string ofModel)
     {
