@@ -5,7 +5,9 @@ namespace FlameEdge.Live.Classifying;
 /// <summary>Tells from its words whether a label means a healthy machine or a fault.</summary>
 internal static class LabelWords
 {
-    private static readonly HashSet<string> s_soundWords = Words.Set("none ok good normal healthy usual sound nominal pass passed faultless");
+    private static readonly HashSet<string> s_soundWords = Words.Set(
+        "none ok good normal healthy usual sound nominal pass passed faultless"
+    );
     private static readonly HashSet<string> s_blanks = new(["", "0", "0.0", "0,0", "-", "no", "false"], StringComparer.OrdinalIgnoreCase);
     private static readonly HashSet<string> s_negations = Words.Set("no not non without free");
     private static readonly HashSet<string> s_faultWords = Words.Set(

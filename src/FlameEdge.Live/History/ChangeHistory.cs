@@ -130,8 +130,11 @@ internal sealed class ChangeHistory(IStateStore state, string dataset)
         var key = KeyOf(level, number);
         var day = _unsaved.GetValueOrDefault(key)
             ?? HistoryJson.Default.ChangesOfDay.TryRead(await state.ReadAsync(Collection, key, cancellationToken));
-        return day is { States: not null } && day.Number == number ? day : new(number, new(StringComparer.Ordinal));
+        return day?.Number == number && day.States?.Values.All(IsWhole) == true ? day : new(number, new(StringComparer.Ordinal));
     }
+
+    private static bool IsWhole(ChangesOfState? one) =>
+        one is { Texts: { } texts, Seconds: not null, Values: { } values } && values.TrueForAll(at => at >= 0 && at < texts.Count);
 }
 
 /// <summary>The changes of one device on one day.</summary>

@@ -34,9 +34,9 @@ internal sealed record HistoryPart(string Form, long Number, byte[] Rows)
     /// <summary>The size of a part with a window and a spread in each minute.</summary>
     public static long BytesOf(int valueCount) => Head + PackedRows.BytesOf(Minutes, valueCount);
 
-    /// <summary>Reads a document of any release; null if there is none, or if it has a later format.</summary>
+    /// <summary>Reads a document of any release; null if there is none, or if it is damaged or has a later format.</summary>
     public static HistoryPart? Read(byte[]? document) =>
-        PackedHead.FormOf(document) is { } form
+        document?.Length >= Head && PackedHead.FormOf(document) is { } form
             ? new(form, BinaryPrimitives.ReadInt32LittleEndian(document.AsSpan(PackedHead.Bytes)), document.AsSpan(Head).ToArray())
             {
                 IsPacked = true,

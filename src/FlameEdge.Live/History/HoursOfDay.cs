@@ -22,18 +22,15 @@ internal sealed record HoursOfDay(string Form, byte[] Hours, byte[] Figures)
     /// <summary>The size of a whole day.</summary>
     public static long BytesOf(int valueCount) => BytesBesideFigures + ((long)valueCount * (Head + (HourFigures.PerDay * PerHour)));
 
-    /// <summary>Reads a document of any release; null if there is none, or if it has a later format.</summary>
+    /// <summary>Reads a document of any release; null if there is none, or if it is damaged or has a later format.</summary>
     public static HoursOfDay? Read(byte[]? document)
     {
-        if (PackedHead.FormOf(document) is not { } form)
-        {
-            return HistoryJson.Default.HoursOfDay.TryRead(document) is { Form: not null, Hours: not null, Figures: not null } day
-                ? day
-                : null;
-        }
-
-        var rest = document.AsSpan(PackedHead.Bytes);
-        return new(form, rest.Slice(1, rest[0]).ToArray(), rest[(1 + rest[0])..].ToArray());
+        HoursOfDay? day =
+            PackedHead.FormOf(document) is not { } form ? HistoryJson.Default.HoursOfDay.TryRead(document)
+            : document.AsSpan(PackedHead.Bytes) is [var count, .. var rest] && count <= rest.Length
+                ? new(form, rest[..count].ToArray(), rest[count..].ToArray())
+            : null;
+        return day is { Form: not null, Hours: { } hours, Figures: not null } && hours.Distinct().Count() == hours.Length ? day : null;
     }
 
     /// <summary>Packs the hours of one day. There must be at least one.</summary>

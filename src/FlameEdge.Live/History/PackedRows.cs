@@ -53,11 +53,26 @@ internal static class PackedRows
         }
     }
 
+    /// <summary>Of damaged bytes, it returns the rows before the damage.</summary>
     public static List<HistoryRow> Read(byte[] bytes, DateTimeOffset start, int valueCount, bool withSpread)
+    {
+        var rows = new List<HistoryRow>(HistoryPart.Minutes);
+        try
+        {
+            ReadInto(rows, bytes, start, valueCount, withSpread);
+        }
+        catch (Exception error) when (error is IOException or FormatException or ArgumentOutOfRangeException)
+        {
+            // The rest is lost, and the history goes on.
+        }
+
+        return rows;
+    }
+
+    private static void ReadInto(List<HistoryRow> rows, byte[] bytes, DateTimeOffset start, int valueCount, bool withSpread)
     {
         using var stream = new MemoryStream(bytes) { Position = valueCount };
         using var reader = new BinaryReader(stream);
-        var rows = new List<HistoryRow>(HistoryPart.Minutes);
         var mode = string.Empty;
         while (stream.Position < bytes.Length)
         {
@@ -76,8 +91,6 @@ internal static class PackedRows
             var time = start.AddMilliseconds(head & TimeBits);
             rows.Add(new(time, window, (head & Unusual) != 0) { Mode = mode.Length > 0 ? mode : null, Spread = spread });
         }
-
-        return rows;
     }
 
     private static sbyte[] PowersOf(List<HistoryRow> rows, int valueCount)
