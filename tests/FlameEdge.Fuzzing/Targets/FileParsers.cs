@@ -58,10 +58,10 @@ internal static class FileParsers
                 () => [Parts.Join([0, 0, 8, 2, 0, 0, 0, 2, 0, 0, 0, 1, 5, 6], [0, 0, 8, 1, 0, 0, 0, 2, 0, 1])],
                 LoadImages
             ),
-            Of("gzip file", "Data.CheckedGzipStream", () => [Packed(Parts.Of(Weather))], input => Load(s_chosen, "a.csv.gz", input)),
+            Of("gzip file", "Files.CheckedGzipStream", () => [Packed(Parts.Of(Weather))], input => Load(s_chosen, "a.csv.gz", input)),
             Of(
                 "rows in JSON",
-                "Data.Csv.JsonRows",
+                "Data.Csv.JsonRows Data.Csv.JsonObjects",
                 () => [Parts.Of("[{'a':1,'b':'x'},{'b':null,'c':true}]"), Parts.Of("{'a':1}\n{'a':2}")],
                 ReadJson
             ) with
