@@ -144,14 +144,4 @@ public sealed class BridgeCutTests : IDisposable
         File.WriteAllText(_folder["agent.json"], Configuration);
         return new("gw-1", UrlOf(site.Broker), _folder["state"], _folder["data"], _log, "--config", _folder["agent.json"]);
     }
-
-    // The real clock, whose timers do not notice the time that is skipped.
-    private sealed class SkippingClock : TimeProvider
-    {
-        private long _skipped;
-
-        public void Skip(TimeSpan length) => Interlocked.Add(ref _skipped, (long)length.TotalSeconds * TimestampFrequency);
-
-        public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _skipped);
-    }
 }
