@@ -1,6 +1,6 @@
+using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Channels;
-using FlameEdge.Control.Content;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
@@ -228,7 +228,8 @@ public sealed class AddedClassTests
 
     private static Task OfferAsync(PlayedSaw saw, byte[] file)
     {
-        saw.Run.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["saws"] = ContentExchange.HashOf(file) });
+        var hash = Convert.ToHexStringLower(SHA256.HashData(file));
+        saw.Run.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["saws"] = hash });
         return saw.Run.Models.KeepAsync(file, CancellationToken.None);
     }
 }
