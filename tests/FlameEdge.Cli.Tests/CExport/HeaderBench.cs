@@ -39,7 +39,7 @@ internal sealed class HeaderBench(string predictor) : IDisposable
     public float[] Read(string path)
     {
         var file = MeasuredFile.Read(path, Window?.SamplesOf(Model.Description) ?? Model.Description);
-        return file.Rows(0, file.Count).Numbers;
+        return [.. file.Parts(rows: 4096).SelectMany(static part => part.Rows(0, part.Count).Numbers)];
     }
 
     /// <summary>Checks that the header compiles without a warning as C and as C++, and builds the program with sanitizers.</summary>
