@@ -1,10 +1,11 @@
-using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Federated.Numbers;
 
 /// <summary>Jobs that learn a measured value, once with everything that jobs with classes work with.</summary>
+/// <remarks>Each meter trains at its own pace on the test's clock, because the order of the updates shapes some of the models.</remarks>
 [Trait("group", "all")]
+[Collection(VirtualClock.Alone)]
 public sealed class NumberJobTests : IDisposable
 {
     private const string Given = """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""";
@@ -124,14 +125,14 @@ public sealed class NumberJobTests : IDisposable
     // The score is worked out again from the files and the final weights alone.
     private static async Task CheckAsync(PowerMeters meters, string text, double factor, (double Mean, double Deviation)? scale = null)
     {
-        var observer = await PowerMeters.Job(text).RunAsync(TestContext.Current.CancellationToken);
+        var clock = new VirtualClock();
+        var engine = new SoftmaxEngine { OnTrain = (meter, token) => clock.Compute(PaceOf(meter), token) };
+        var observer = await PowerMeters.Job(text, engine).RunAsync(clock);
 
-        // A job that takes the fastest updates may never get one trainer's, and then rightly warns about it.
-        var isRace = observer
-            .Rounds.SelectMany(static one => one.Verdicts)
-            .Any(static one => one is { Verdict: Verdict.Surplus } or { Staleness: not null });
+        // An eager job never gets the update of its slowest trainer, and rightly warns about it.
+        var isEager = text.Contains("\"eager\"", StringComparison.Ordinal);
         var doubts = observer.End!.Doubts.Where(doubt =>
-            !isRace || !doubt.StartsWith("the job never learned from", StringComparison.Ordinal)
+            !isEager || !doubt.StartsWith("the job never learned from trainer_3 ", StringComparison.Ordinal)
         );
         Assert.Equal("completed", observer.End.State);
         Assert.Empty(doubts);
@@ -143,4 +144,7 @@ public sealed class NumberJobTests : IDisposable
         Assert.True(number.Mae < factor * meters.LeastSquares(), $"{number.Mae} against {meters.LeastSquares()}");
         Assert.True(number.Mean!.Mae > 5 * number.Mae);
     }
+
+    // No two updates of a job come at the same time.
+    private static TimeSpan PaceOf(string meter) => TimeSpan.FromSeconds(Math.Sqrt(2 + (0.7 * (meter[^1] - '0'))));
 }

@@ -82,7 +82,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
             """;
 
     /// <summary>A job of such a file on the in-memory backend.</summary>
-    public static InMemoryJob Job(string text) => new(Expansion.Expand(JobTexts.Sound(text))) { Datasets = new FileDatasets(new()) };
+    public static InMemoryJob Job(string text, SoftmaxEngine? engine = null) =>
+        new(Expansion.Expand(JobTexts.Sound(text))) { Datasets = new FileDatasets(new()), Engine = engine ?? new SoftmaxEngine() };
 
     /// <summary>Mean absolute error, on the held rows, of a linear model that least squares find on all devices' learned rows.</summary>
     public double LeastSquares()
