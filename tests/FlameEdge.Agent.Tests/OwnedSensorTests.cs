@@ -60,8 +60,8 @@ public sealed class OwnedSensorTests : IDisposable
         var running = datasets.RunAsync(static () => { }, stopping.Token);
         var first = FirstAlarmAsync(person, stopping.Token);
 
-        await PlayAsync(name, device, broker, person, cancellationToken);
-        await Eventually.ValueAsync(CountMessagesAsync, count => count > 0 && count == broker.PassedOn);
+        var sent = await PlayAsync(name, device, broker, person, cancellationToken);
+        await Eventually.ValueAsync(CountMessagesAsync, count => count >= sent);
         var passed = await PassUntilAsync(time, Task.WhenAny(first, running));
         await Eventually.HoldsAsync(() => first.IsCompleted && !told.IsEmpty, () => $"{passed} s have passed; {running.Exception}");
 
@@ -100,8 +100,9 @@ public sealed class OwnedSensorTests : IDisposable
         return read.Settings;
     }
 
-    // Sends the messages of the device's first 1000 seconds.
-    private static async Task PlayAsync(
+    // Sends the messages of the device's first 1000 seconds, and counts those that the agent listens to.
+    // The broker may pass on more: it repeats the retained ones when the agent subscribes again.
+    private static async Task<int> PlayAsync(
         string name,
         string device,
         SensorBroker broker,
@@ -117,6 +118,8 @@ public sealed class OwnedSensorTests : IDisposable
         {
             await sender.PublishAsync(message.Topic, message.Payload, message.IsRetained, cancellationToken);
         }
+
+        return messages.Count(message => broker.HasListenerOf(message.Topic));
     }
 
     // An agent that has not looked for five seconds does not blame the device.

@@ -6,12 +6,11 @@ using MQTTnet.Server;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>A broker that shows when a client listens to sensors, and how many of their messages it has passed on.</summary>
+/// <summary>A broker that shows when a client listens to sensors.</summary>
 internal sealed class SensorBroker : IAsyncDisposable
 {
     private readonly MqttServer _server;
     private readonly ConcurrentQueue<string> _filters = new();
-    private long _passedOn;
 
     private SensorBroker()
     {
@@ -26,16 +25,9 @@ internal sealed class SensorBroker : IAsyncDisposable
             _filters.Enqueue(subscription.TopicFilter.Topic);
             return Task.CompletedTask;
         };
-        _server.InterceptingClientEnqueueAsync += enqueue =>
-        {
-            Interlocked.Add(ref _passedOn, IsOfSensor(enqueue.ApplicationMessage.Topic) ? 1 : 0);
-            return Task.CompletedTask;
-        };
     }
 
     public Uri Uri { get; } = new($"mqtt://127.0.0.1:{FreePort.Find()}");
-
-    public long PassedOn => Interlocked.Read(ref _passedOn);
 
     public static async Task<SensorBroker> StartAsync()
     {
@@ -52,6 +44,4 @@ internal sealed class SensorBroker : IAsyncDisposable
         await _server.StopAsync();
         _server.Dispose();
     }
-
-    private static bool IsOfSensor(string topic) => !topic.StartsWith("flameedge/", StringComparison.Ordinal);
 }
