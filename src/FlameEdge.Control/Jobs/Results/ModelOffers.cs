@@ -36,11 +36,11 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
         Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && version.Has(use.Name));
 
     /// <summary>True if the controller has the file of this version.</summary>
-    public bool Keeps(LearnedModelName name) => ModelOf(name, string.Empty, []) is not null;
+    public bool Keeps(LearnedModelName name) => PinnedOf(name) is not null;
 
     /// <summary>The name of the version that an agent's monitors should use; null if it names a version itself, or there is none.</summary>
     public string? CurrentOf(SeenAgent agent, string job) =>
-        NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [{ Offered: { } offered }] ? offered.NameIn(job) : null;
+        NamesOf(agent).Contains(new(job)) && ResultsFor(agent, job) is [var result] ? AcceptedFor(agent, job, result)?.NameIn(job) : null;
 
     /// <summary>True if an agent follows a job whose versions for it were all withdrawn or refused.</summary>
     public bool HasNoneLeft(SeenAgent agent, string job) =>
@@ -68,10 +68,12 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
                 givenUp[name.Job] = classes;
             }
 
-            if ((ModelOf(name, agent.Name, results) ?? DuringFirstTrial(agent, name, results)) is { } model)
+            var current = name.Version is null && results is [var own] ? AcceptedFor(agent, name.Job, own)?.Predictor : null;
+            var tried = name.Version is null ? TriedBy(agent, results) : null;
+            if ((PinnedOf(name) ?? tried ?? current) is { } model)
             {
                 models[name.ToString()] = model;
-                if (name.Version is null && results[0].OnTrial?.Predictor == model && EarlierOf(agent, name.Job, results[0]) is { } current)
+                if (tried is not null && current is not null)
                 {
                     currents[name.ToString()] = current;
                 }
@@ -108,6 +110,9 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
     private static bool HasLabel(SeenAgent agent, ResultRecord result) =>
         agent.Birth?.Labels.Any(label => (result.Label ?? label.Key) == label.Key && SafeName.From(label.Value) == result.Group) == true;
 
+    private static string? TriedBy(SeenAgent agent, List<ResultRecord> results) =>
+        results is [{ OnTrial: { Trial: { } trial } version }] && trial.Agents.Contains(agent.Name) ? version.Predictor : null;
+
     private IEnumerable<(SeenAgent Agent, LearnedModelName Name)> Uses() =>
         fleet.Agents.Where(static agent => agent.Birth?.Uses is not null).SelectMany(NamesOf, static (agent, name) => (agent, name));
 
@@ -124,18 +129,9 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
     private bool HasHadModel(string job) =>
         ResultsOf(job).Exists(static result => result.Offered is not null || result.Find(VersionState.Withdrawn) is not null);
 
-    private string? DuringFirstTrial(SeenAgent agent, LearnedModelName name, List<ResultRecord> results) =>
-        name.Version is null && results is [{ OnTrial: not null } result] ? EarlierOf(agent, name.Job, result) : null;
-
-    // After a change of the graph, the earlier version belongs to another result.
-    private string? EarlierOf(SeenAgent agent, string job, ResultRecord own) =>
-        ResultsOf(job)
-            .Where(other =>
-                own.Overlaps(other) && (other.Group is null || other.Agents?.Contains(agent.Name) == true || HasLabel(agent, other))
-            )
-            .Prepend(own)
-            .Select(static result => result.Offered?.Predictor)
-            .FirstOrDefault(static model => model is not null);
+    // After a change of the graph, the newest accepted version can belong to another result.
+    private StoredVersion? AcceptedFor(SeenAgent agent, string job, ResultRecord own) =>
+        Serving(agent, job).Where(own.Overlaps).Prepend(own).Select(static result => result.Offered).MaxBy(static one => one?.Serial);
 
     // A monitor may still have the model of a former graph or group. Its own results come first, because a full task cuts the list.
     private IEnumerable<(int Age, string Model)> LeftOf(string job, List<ResultRecord> own)
@@ -149,8 +145,16 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
         return own.SelectMany(static result => result.Left).Concat(others).Index();
     }
 
-    // An agent belongs to the group of its data, or else of its label. If the job's graph has changed, the later run counts.
+    // If the job's graph has changed, the later run counts.
     private List<ResultRecord> ResultsFor(SeenAgent agent, string job)
+    {
+        var own = Serving(agent, job);
+        var serial = own.Max(static result => result.Newest?.Serial);
+        return own.FindAll(result => result.Newest?.Serial == serial);
+    }
+
+    // An agent belongs to the group of its data, or else of its label.
+    private List<ResultRecord> Serving(SeenAgent agent, string job)
     {
         var all = ResultsOf(job).FindAll(static result => result.Versions.Exists(static one => one.State != VersionState.Unfinished));
         if (all.Count < 2)
@@ -160,22 +164,13 @@ internal sealed class ModelOffers(FleetView fleet, MonitorReports reports, IRead
 
         bool HasData(ResultRecord result) => result.Agents?.Contains(agent.Name) == true;
         var hasData = all.Exists(HasData);
-        var own = all.FindAll(result => result.Group is null || (hasData ? HasData(result) : HasLabel(agent, result)));
-        var serial = own.Max(static result => result.Newest?.Serial);
-        return own.FindAll(result => result.Newest?.Serial == serial);
+        return all.FindAll(result => result.Group is null || (hasData ? HasData(result) : HasLabel(agent, result)));
     }
 
-    private string? ModelOf(LearnedModelName name, string agent, List<ResultRecord> results) =>
-        results switch
-        {
-            _ when name.Version is not null => ResultsOf(name.Job)
-                .SelectMany(static result => result.Versions)
-                .FirstOrDefault(version => version.Has(name))
-                ?.Predictor,
-            [{ OnTrial: { Predictor: { } tried, Trial: { } trial } }] when trial.Agents.Contains(agent) => tried,
-            [var result] => result.Offered?.Predictor,
-            _ => null,
-        };
+    private string? PinnedOf(LearnedModelName name) =>
+        name.Version is null
+            ? null
+            : ResultsOf(name.Job).SelectMany(static result => result.Versions).FirstOrDefault(version => version.Has(name))?.Predictor;
 
     private string? Refusal(string job, List<ResultRecord> results) =>
         results switch

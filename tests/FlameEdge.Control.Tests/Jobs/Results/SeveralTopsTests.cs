@@ -15,6 +15,12 @@ public sealed class SeveralTopsTests
           "channels":[{"name":"param","pair":["trainer","aggregator"],"groupBy":["west","east"]}]}}
         """;
 
+    private const string Flat = """
+        {"job":"demo","datasets":[{"name":"d-0"},{"name":"d-1"}],"rounds":{"count":5},"topology":{
+          "roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator"}],
+          "channels":[{"name":"param","pair":["trainer","aggregator"]}]}}
+        """;
+
     private const string Ring = """
         {"job":"demo","datasets":[{"name":"d-0"},{"name":"d-1"}],"rounds":{"count":5,"quorum":1},"topology":{
           "roles":[{"name":"trainer","isDataConsumer":true}],"channels":[{"name":"ring","pair":["trainer","trainer"]}]}}
@@ -42,6 +48,22 @@ public sealed class SeveralTopsTests
         string[] agents = ["a", "b", "labelled", "outside"];
         Assert.Equal([Hash(11), Hash(12), Hash(12), null], agents.Select(agent => _fleet.TaskOf(agent)?.Models?["demo"]));
         Assert.Contains("is in none", _fleet.TaskOf("outside")?.RefusedModels?["demo"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Back_at_one_model_a_monitor_keeps_that_of_its_group_until_the_new_version_replaces_it()
+    {
+        Learn(Flat, 1);
+        Learn(Groups, 2);
+        Assert.Equal((Hash(12), Hash(13)), (OfferTo("a"), OfferTo("b")));
+
+        Start(Flat.Replace("\"rounds\"", "\"fleet\":{\"canary\":1},\"rounds\"", StringComparison.Ordinal));
+        EndAll(4);
+        Assert.Equal((Hash(12), Hash(13)), (OfferTo("a"), OfferTo("b")));
+
+        MakePredictors();
+        Assert.Equal((Hash(14), Hash(13)), (OfferTo("a"), OfferTo("b")));
+        Assert.Equal(Hash(12), _fleet.TaskOf("a")?.CurrentModels?["demo"]);
     }
 
     [Fact]
@@ -90,6 +112,42 @@ public sealed class SeveralTopsTests
         _fleet.Wish("demo", job);
         _fleet.Review().Report("a", WorkPhase.Running);
         _fleet.Report("b", WorkPhase.Running);
+        _fleet.Review();
+    }
+
+    private string? OfferTo(string agent) => _fleet.TaskOf(agent)?.Models?["demo"];
+
+    private void Learn(string job, int checkpoint)
+    {
+        Start(job);
+        EndAll(checkpoint);
+        MakePredictors();
+    }
+
+    private void EndAll(int checkpoint)
+    {
+        foreach (var agent in (string[])["a", "b"])
+        {
+            if (TopOf(agent).StartsWith("aggregator", StringComparison.Ordinal))
+            {
+                End(agent, checkpoint++, accuracy: 0.7);
+            }
+            else
+            {
+                _fleet.Report(agent, WorkPhase.Done, round: 5);
+                _fleet.Review();
+            }
+        }
+    }
+
+    // The predictor of the checkpoint n is n + 10.
+    private void MakePredictors()
+    {
+        foreach (var order in _fleet.Last.Models)
+        {
+            _fleet.Core.Models.Made(order, new(Hash(10 + Enumerable.Range(1, 9).First(number => Hash(number) == order.Checkpoint))));
+        }
+
         _fleet.Review();
     }
 
