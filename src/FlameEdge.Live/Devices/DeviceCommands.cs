@@ -29,7 +29,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
     /// <param name="by">The name of the sender; null for none.</param>
-    public string? Do(string level, string text, string? by, TimeSpan now, DateTimeOffset utc)
+    /// <param name="sent">The earliest time at which a command that has waited may have been sent; null for a fresh one.</param>
+    public string? Do(string level, string text, string? by, DateTimeOffset? sent, TimeSpan now, DateTimeOffset utc)
     {
         var meant = devices.MeantBy(level);
         var words = CommandText.WordsOf(text);
@@ -58,6 +59,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
             ["acknowledge" or "repaired" or "note", ..] when written.Length > LiveNote.LongestText =>
                 $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
+            ["acknowledge" or "repaired", ..] when sent is { } time && HasNewCause(level, meant, time) =>
+                "the alarm has begun or grown while this command may have waited; look at it, and send the command again in a minute",
             ["acknowledge", ..] => Acknowledge(level, meant, note, utc),
             ["repaired", ..] => Repair(level, meant, incident, note, now, utc),
             ["note", ..] when note is not null => Note(level, meant, note),
@@ -124,6 +127,13 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private DeviceJournal JournalOf(string level, List<WatchedDevice> meant) =>
         level == LiveTopic.All ? posts.Impaired.Journal : meant[0].Journal;
+
+    private bool HasNewCause(string level, List<WatchedDevice> meant, DateTimeOffset since) =>
+        meant
+            .Select(static device => device.Causes.OfIncident)
+            .Append(level == LiveTopic.All ? posts.Impaired.AddTo(alarm: null) : null)
+            .SelectMany(static alarm => alarm?.Causes ?? [])
+            .Any(cause => cause.Time > since || cause.Renewed > since);
 
     private string? Acknowledge(string level, List<WatchedDevice> meant, LiveNote? note, DateTimeOffset utc)
     {

@@ -183,13 +183,15 @@ internal sealed class OperatorRequests(
 
     /// <summary>Executes a command for one device or all. Returns null, or the reason why it is rejected.</summary>
     /// <param name="by">The name of the sender, for the journal; null for none.</param>
-    public string? Command(string level, string text, string? by = null)
+    /// <param name="sent">The earliest time at which a command that has waited may have been sent; null for a fresh one.</param>
+    public string? Command(string level, string text, string? by = null, DateTimeOffset? sent = null)
     {
         lock (gate)
         {
             var (now, utc) = clock();
             using var signing = devices.Journal.Sign(by);
-            if ((AnswerReader.IsCorrection(text) ? _answers.Correct(level, text, by) : _commands.Do(level, text, by, now, utc)) is { } why)
+            var why = AnswerReader.IsCorrection(text) ? _answers.Correct(level, text, by) : _commands.Do(level, text, by, sent, now, utc);
+            if (why is not null)
             {
                 return why;
             }

@@ -21,6 +21,12 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
     /// <summary>True if a request may be too old for what it names.</summary>
     public static bool MayBeOld(LiveMessage request) => request.IsLate || request.LongestWait > s_doubt;
 
+    /// <summary>The earliest time at which an old request may have been sent; null if it is fresh, or if that is not known.</summary>
+    public DateTimeOffset? EarliestOf(LiveMessage request, DateTimeOffset now) =>
+        request.IsLate ? stopped
+        : MayBeOld(request) ? now - request.LongestWait
+        : null;
+
     /// <summary>Dates an answer, so that it refers to the device's behaviour before the start or the cut.</summary>
     /// <remarks>After a cut, a fresh answer may be among the old ones. So one that names its alarm or its time stays as it is.</remarks>
     public string Answer(LiveMessage request, string text, DateTimeOffset now) =>

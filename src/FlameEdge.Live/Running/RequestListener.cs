@@ -126,12 +126,13 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
             return $"there is no monitor of '{topic.Dataset}'";
         }
 
+        var now = host.Time.GetUtcNow();
         if (topic.Kind == LiveKind.Answer)
         {
-            return monitor.Requests.Answer(topic.Device, _late.Answer(message, text, host.Time.GetUtcNow()));
+            return monitor.Requests.Answer(topic.Device, _late.Answer(message, text, now));
         }
 
         var (command, why) = _late.Command(message, text);
-        return command is null ? why : monitor.Requests.Command(topic.Device, command, by);
+        return command is null ? why : monitor.Requests.Command(topic.Device, command, by, _late.EarliestOf(message, now));
     }
 }

@@ -3,6 +3,7 @@ using FlameEdge.Live.Running;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
+using FlameEdge.Tests.Live.Alarms;
 
 namespace FlameEdge.Tests.Live.Answers;
 
@@ -80,6 +81,30 @@ public sealed class LateRequestTests
         await played.PlayAsync(s_minute, s_minute);
 
         Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
+    }
+
+    [Theory]
+    [InlineData("acknowledge", true, 70, "taken")]
+    [InlineData("acknowledge", true, 85, "new")]
+    [InlineData("acknowledge on my way", false, 70, "taken")]
+    [InlineData("acknowledge on my way", false, 85, "new")]
+    [InlineData("repaired", false, 85, "new")]
+    public async Task A_command_that_has_waited_takes_no_alarm_that_has_grown_meanwhile(string command, bool isStop, int heat, string state)
+    {
+        var agent = PlayedPlant.Of(PlayedPlant.Measuring("'oil','heat'"));
+        await agent.SayAsync($"'oil':70,'heat':70");
+        Assert.Null(agent.Monitor.Requests.Command("a", "limit oil above 80"));
+        Assert.Null(agent.Monitor.Requests.Command("a", "limit heat above 80"));
+        await agent.PlayAsync(5 * s_minute, s_minute, () => agent.Say($"'oil':85,'heat':70"));
+        var left = agent.Time.GetUtcNow();
+        await agent.PlayAsync(20 * s_minute, s_minute, () => agent.Say($"'oil':85,'heat':{heat}"));
+        var now = agent.Time.GetUtcNow();
+        var request = isStop ? s_request with { IsLate = true } : s_request with { LongestWait = now - left };
+
+        var why = agent.Monitor.Requests.Command("a", command, sent: new LateRequests(left, now).EarliestOf(request, now));
+        await agent.PlayAsync(s_minute, s_minute);
+
+        Assert.Equal((state, state == "new"), (agent.Shown("a")?.Incident?.State, why is not null));
     }
 
     [Theory]
