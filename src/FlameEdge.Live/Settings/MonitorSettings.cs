@@ -71,7 +71,10 @@ public sealed class MonitorSettings
 /// <summary>The causes and timing of alarms.</summary>
 public sealed class AlarmSettings
 {
-    /// <summary>Classes that raise an alarm. By default all classes of the dataset but the first.</summary>
+    /// <summary>
+    /// Classes that raise an alarm. By default all classes of the dataset but the first. If it lists none, all of the model's but a healthy
+    /// one such as <c>ok</c>.
+    /// </summary>
     public List<string>? Classes { get; set; }
 
     /// <summary>
