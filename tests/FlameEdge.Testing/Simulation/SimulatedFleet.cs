@@ -50,8 +50,8 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>The windows on which monitors compare a model at the end of its trial.</summary>
     public int TrialWindows { get; set; } = 100;
 
-    /// <summary>The SHA-256 of all models that a monitor has ever refused.</summary>
-    public ConcurrentBag<string> RefusedModels { get; } = [];
+    /// <summary>The SHA-256 of all models that a monitor has ever refused, each with its gateway.</summary>
+    public ConcurrentBag<(string Device, string Hash)> RefusedModels { get; } = [];
 
     public SimulatedReports Reports { get; } = new();
 

@@ -37,7 +37,7 @@ internal sealed class SimulatedMonitor : IAsyncDisposable
         if (fault is not null)
         {
             device.Disk.RefusedModels[hash] = true;
-            fleet.RefusedModels.Add(hash);
+            fleet.RefusedModels.Add((device.Name, hash));
         }
 
         return new(fault, fleet.TrialWindows);

@@ -13,10 +13,13 @@ public sealed class FleetFaultTests
 
     // In seed 1002213 a restored controller begins a run during a trial. In seed 1002247 all gateways of a group are drained.
     // In seed 1004205 a gateway returns with a refused version, while the first versions of a new graph are on trial.
-    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247, 1004205];
+    // In seeds 1008098 and 1008099 a revert meets a run that is stopping, and the unfinished run of a former graph.
+    // In seed 1008114 a job returns from groups to one model, whose new version is on trial.
+    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247, 1004205, 1008098, 1008099, 1008114];
 
     // In seed 1161 two backups are restored, and all versions are withdrawn between them.
-    public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18), 1161];
+    // In seed 1008074 a backup has a trial whose week is over, and other gateways have refused its version since.
+    public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18), 1161, 1008074];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -20,6 +20,9 @@ internal sealed class FleetRecord(SimulatedFleet fleet)
     /// <summary>The groups whose last finished trial had no vote.</summary>
     public HashSet<string?> WithoutVote { get; set; } = [];
 
+    /// <summary>The trial of a restored backup, if its week is over. It ends at once, so only its own gateways have a vote.</summary>
+    public JobTrial? ExpiredTrial { get; set; }
+
     private IReadOnlyList<JobVersion> Versions => fleet.Status?.Versions ?? [];
 
     /// <summary>Notes the trials that have ended. Call it after each event.</summary>
@@ -27,7 +30,7 @@ internal sealed class FleetRecord(SimulatedFleet fleet)
     {
         foreach (var newest in Versions.Where(static one => one.State != VersionState.Unfinished).DistinctBy(static one => one.Group))
         {
-            if (newest.State == VersionState.Refused && !fleet.RefusedModels.Any(hash => NameOf(hash) == newest.Name))
+            if (newest.State == VersionState.Refused && !VotersAgainst(newest.Name).Any())
             {
                 WithoutVote.Add(newest.Group);
             }
@@ -72,6 +75,11 @@ internal sealed class FleetRecord(SimulatedFleet fleet)
     private static bool IsFollower(Device device) => device.Model is { Version: null };
 
     private static string? NameOf(string? hash) => hash is null ? null : LearnedModelName.Of(SimulatedFleet.Job, hash);
+
+    private IEnumerable<string> VotersAgainst(string version) =>
+        from refusal in fleet.RefusedModels
+        where NameOf(refusal.Hash) == version && (ExpiredTrial?.Model != version || ExpiredTrial.Agents.Contains(refusal.Device))
+        select refusal.Device;
 
     private string? CurrentOf(Device device) =>
         Versions

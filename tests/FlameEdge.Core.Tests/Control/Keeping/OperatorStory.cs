@@ -146,7 +146,7 @@ internal sealed class OperatorStory(SimulatedFleet fleet, FleetFaults faults, Ve
         var expected = usable.FindAll(version =>
             version.Time == last && older.Exists(one => (one.Group ?? version.Group) == (version.Group ?? one.Group))
         );
-        if (ledger.ListsUnfinished || (ledger.OffersCheckpoint && IsOver))
+        if (ledger.ListsUnfinished || (ledger.OffersCheckpoint && (IsOver || fleet.Status?.State == JobPhase.Stopping)))
         {
             fleet.Ask("previous");
             Assert.False(usable.Exists(one => ledger.Withdrawn.Contains(one.Predictor)), $"More than the unfinished run goes: {ledger}");

@@ -15,7 +15,7 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
     private readonly FleetRecord _record = new(fleet);
     private readonly Dictionary<string, string> _replaced = [];
     private readonly List<string> _drained = [];
-    private readonly List<(SimulatedStore State, HashSet<string?> WithoutVote)> _backups = [];
+    private readonly List<(SimulatedStore State, HashSet<string?> WithoutVote, JobStatus? Status)> _backups = [];
     private int _runs;
 
     private Device? Away => _record.Lost.Union(_record.Excused).FirstOrDefault();
@@ -82,7 +82,7 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
         fleet.PassUntil(() => fleet.Status is { State: JobPhase.Completed or JobPhase.Failed } status && status.Generation != before);
         fleet.Pass(s_monitorTime);
         _record.NoteTrials();
-        _backups.Add((new(fleet.ControllerState), [.. _record.WithoutVote]));
+        _backups.Add((new(fleet.ControllerState), [.. _record.WithoutVote], fleet.Status));
     }
 
     // Each monitor judges by itself, so one may refuse a version that the others accept.
@@ -124,6 +124,8 @@ internal sealed class UpkeepStory(SimulatedFleet fleet, FleetFaults faults, Draw
     {
         var backup = faults.Any(_backups);
         _record.WithoutVote = [.. backup.WithoutVote];
+        var age = fleet.Clock.GetUtcNow() - backup.Status?.Versions?.Max(static version => version.Time);
+        _record.ExpiredTrial = age >= TimeSpan.FromDays(7) ? backup.Status?.Trial : null;
         return RestartAsync(new(backup.State));
     }
 

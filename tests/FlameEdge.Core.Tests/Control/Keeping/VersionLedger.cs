@@ -39,7 +39,7 @@ internal sealed class VersionLedger
     /// <summary>True if tools get a checkpoint that is no version: that of a run which is under way or unfinished.</summary>
     public bool OffersCheckpoint { get; private set; }
 
-    /// <summary>True if the newest entry of a result that tools get is an unfinished run.</summary>
+    /// <summary>True if an unfinished run is listed, and no usable version is newer.</summary>
     public bool ListsUnfinished { get; private set; }
 
     /// <summary>The predictors that are withdrawn, also those that the bound has removed.</summary>
@@ -86,7 +86,11 @@ internal sealed class VersionLedger
             ?? [];
         var offered = results?.Where(static result => result.HasModel).ToList() ?? [];
         OffersCheckpoint = offered.Exists(static result => result.Versions.All(one => one.Checkpoint != result.Checkpoint));
-        ListsUnfinished = offered.Exists(static result => result.Versions is [{ State: VersionState.Unfinished }, ..]);
+        var newest = results
+            ?.SelectMany(static result => result.Versions)
+            .Where(static one => IsUsable(one) || one.State == VersionState.Unfinished)
+            .MaxBy(static one => one.Time);
+        ListsUnfinished = newest?.State == VersionState.Unfinished;
         var before = Versions;
         Versions = listed.ConvertAll(version =>
             version with
