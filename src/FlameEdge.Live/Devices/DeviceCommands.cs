@@ -59,8 +59,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
             ["acknowledge" or "repaired" or "note", ..] when written.Length > LiveNote.LongestText =>
                 $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
-            ["acknowledge" or "repaired", ..] when sent is { } time && HasNewCause(level, meant, time) =>
-                "the alarm has begun or grown while this command may have waited; look at it, and send the command again in a minute",
+            ["acknowledge" or "repaired", ..] when sent is { } time && HasNewCause(level, meant, time) => TooLate(level, meant, note),
             ["acknowledge", ..] => Acknowledge(level, meant, note, utc),
             ["repaired", ..] => Repair(level, meant, incident, note, now, utc),
             ["note", ..] when note is not null => Note(level, meant, note),
@@ -128,12 +127,24 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     private DeviceJournal JournalOf(string level, List<WatchedDevice> meant) =>
         level == LiveTopic.All ? posts.Impaired.Journal : meant[0].Journal;
 
+    // A further check of unusual behaviour needs no new acknowledgement.
     private bool HasNewCause(string level, List<WatchedDevice> meant, DateTimeOffset since) =>
         meant
             .Select(static device => device.Causes.OfIncident)
             .Append(level == LiveTopic.All ? posts.Impaired.AddTo(alarm: null) : null)
             .SelectMany(static alarm => alarm?.Causes ?? [])
-            .Any(cause => cause.Time > since || cause.Renewed > since);
+            .Any(cause => cause.Time > since || (cause.Renewed > since && !cause.Is(CauseKind.Behaviour)));
+
+    private string TooLate(string level, List<WatchedDevice> meant, LiveNote? note)
+    {
+        if (note is not null)
+        {
+            Note(level, meant, note);
+            meant.ForEach(devices.Note);
+        }
+
+        return "the alarm has begun or grown while this command may have waited; look at it, and send the command again in a minute";
+    }
 
     private string? Acknowledge(string level, List<WatchedDevice> meant, LiveNote? note, DateTimeOffset utc)
     {

@@ -105,6 +105,7 @@ public sealed class LateRequestTests
         await agent.PlayAsync(s_minute, s_minute);
 
         Assert.Equal((state, state == "new"), (agent.Shown("a")?.Incident?.State, why is not null));
+        Assert.Equal(command.EndsWith("on my way", StringComparison.Ordinal) ? "on my way" : null, agent.Shown("a")?.Note?.Text);
     }
 
     [Theory]
