@@ -41,6 +41,23 @@ public sealed class LastCheckpointTests
         );
     }
 
+    [Theory]
+    [InlineData(2, "on demand; the controller's model is of round 2")]
+    [InlineData(4, "on demand")]
+    public void So_does_the_reason_of_a_stopped_job(int storedRound, string reason)
+    {
+        Life.Keep(new("aggregator_0", RepeatingJob.Hash(1), storedRound, "run"));
+        _job.Fleet.Report("a", WorkPhase.Running);
+        _job.Fleet.Review();
+        _job.Fleet.PostOfJob("demo", "a", BulletinKind.State, """{"state":"running","round":4}""");
+        _job.Fleet.Review();
+
+        _job.Send("""{"state":"stopped"}""");
+        _job.Fleet.Pass(120);
+
+        Assert.Equal((JobPhase.Stopped, 4, reason), (_job.Status.State, _job.Status.Round, _job.Status.Reason));
+    }
+
     private void End(int storedRound, CheckpointNote? last)
     {
         Life.Keep(new("aggregator_0", RepeatingJob.Hash(1), storedRound, "run"));

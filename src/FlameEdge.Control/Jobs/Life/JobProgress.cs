@@ -31,8 +31,14 @@ internal sealed class JobProgress(
     public IReadOnlyDictionary<string, int>? Gateways { get; set; }
 
     /// <summary>The stored reason, after the agents that have not confirmed their task.</summary>
+    /// <remarks>An agent stops quickly, so the last checkpoint of a stopped run may not have reached the controller.</remarks>
     public string? Reason =>
-        _unconfirmed is null || record.Reason is null ? _unconfirmed ?? record.Reason : $"{_unconfirmed}; {record.Reason}";
+        (_unconfirmed, record.Reason) switch
+        {
+            (null, { } reason) when record.Phase == JobPhase.Stopped => JobReasons.WithModelRound(reason, record),
+            ({ } agents, { } reason) => $"{agents}; {reason}",
+            _ => _unconfirmed ?? record.Reason,
+        };
 
     /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)

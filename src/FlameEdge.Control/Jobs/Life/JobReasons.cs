@@ -24,10 +24,13 @@ internal static class JobReasons
 
     /// <summary>A reason, followed by the round of the controller's model if that is not the last one.</summary>
     public static string WithModelRound(string reason, JobRecord record) =>
-        record.Results.Find(static result => result.Run.Newest?.Round < result.Run.Round)?.Run.Newest is { } kept
-            ? $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
-                + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}"
-            : reason;
+        record.Results.Find(static result => !result.Run.IsPassedOver && result.Run.Newest?.Round < result.Run.Round)?.Run.Newest switch
+        {
+            null => reason,
+            var kept when record.Outcome == JobPhase.Stopped => $"{reason}; the controller's model is of round {kept.Round}",
+            var kept => $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
+                + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}",
+        };
 
     /// <summary>Workers with their reasons; equal reasons are named once.</summary>
     public static string Sentences(IEnumerable<(string Worker, string Why)> found)
