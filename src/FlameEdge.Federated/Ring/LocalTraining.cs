@@ -37,8 +37,22 @@ internal sealed class LocalTraining : IDisposable
 
     /// <summary>Loads the model and the training data.</summary>
     /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
-    public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken) =>
-        new(await LocalModel.OpenAsync(context, cancellationToken));
+    /// <exception cref="ModelMismatchException">The rows have another number of features than the job's model.</exception>
+    public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken)
+    {
+        var local = await LocalModel.OpenAsync(context, cancellationToken);
+
+        // A member that learns alone would otherwise give its ring a model that the others cannot use.
+        if (local is { Loop: null, Rows.SampleShape: [var own] } && context.Job.Model?.Input is [var wanted] && own != wanted)
+        {
+            local.Dispose();
+            throw new ModelMismatchException(
+                $"the rows of {context.Worker.Id} have {own} features, but model.input is {wanted}: correct its data, or the job"
+            );
+        }
+
+        return new(local);
+    }
 
     /// <summary>Trains like a trainer below an aggregator, with the same random draws for the same worker and round.</summary>
     public async Task<RingChange> TrainAsync(ParameterSet from, int round, CancellationToken cancellationToken)

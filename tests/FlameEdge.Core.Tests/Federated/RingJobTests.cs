@@ -251,6 +251,26 @@ public class RingJobTests
     }
 
     [Fact]
+    public async Task A_member_whose_rows_do_not_fit_the_model_learns_nothing_even_alone()
+    {
+        var plan = TestJobs.Ring(1, s_rounds, s_training);
+        var job = new InMemoryJob(
+            new(
+                plan.Job with
+                {
+                    Model = new() { Kind = "softmax", Input = [7] },
+                },
+                plan.Workers
+            )
+        );
+
+        var error = await Assert.ThrowsAsync<ModelMismatchException>(() => job.RunAsync(_clock));
+
+        Assert.EndsWith("features, but model.input is 7: correct its data, or the job", error.Message, StringComparison.Ordinal);
+        Assert.Empty(job.Observer.Rounds);
+    }
+
+    [Fact]
     public void The_furthest_standing_counts_and_among_equals_the_one_most_have()
     {
         var table = new RingTable();

@@ -15,7 +15,8 @@ public sealed class FleetFaultTests
     // In seed 1004205 a gateway returns with a refused version, while the first versions of a new graph are on trial.
     // In seeds 1008098 and 1008099 a revert meets a run that is stopping, and the unfinished run of a former graph.
     // In seed 1008114 a job returns from groups to one model, whose new version is on trial.
-    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247, 1004205, 1008098, 1008099, 1008114];
+    // In seed 1009268 a newcomer with other columns is alone in its ring.
+    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247, 1004205, 1008098, 1008099, 1008114, 1009268];
 
     // In seed 1161 two backups are restored, and all versions are withdrawn between them.
     // In seed 1008074 a backup has a trial whose week is over, and other gateways have refused its version since.
