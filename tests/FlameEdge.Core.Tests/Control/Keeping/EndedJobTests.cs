@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Federated;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Simulation;
 
@@ -24,7 +25,7 @@ public sealed class EndedJobTests
         }
 
         fleet.PassUntil(() => fleet.Devices.Except(south).All(IsDone));
-        var newcomer = await fleet.AddAsync("room-4", settings: new() { HasBadFile = true });
+        var newcomer = await fleet.AddAsync("room-4");
         fleet.PassUntil(() => IsDone(newcomer));
         foreach (var device in south)
         {
@@ -33,7 +34,10 @@ public sealed class EndedJobTests
 
         fleet.PassUntil(() => fleet.Status?.State == JobPhase.Completed);
         var north = Assert.Single(ledger.Versions, static version => version.Group == "north");
-        FaultStory.RequireModel(await fleet.ContentAsync(north.Checkpoint), rounds);
+        var checkpoint = await fleet.ContentAsync(north.Checkpoint);
+        FaultStory.RequireModel(checkpoint, rounds);
+        var learners = RunSnapshot.RoundsOf(checkpoint).SelectMany(static round => round.Verdicts).Select(static one => one.Worker);
+        Assert.Equal(["trainer_0", "trainer_1"], learners.Distinct().Order(StringComparer.Ordinal));
     }
 
     [Fact]
