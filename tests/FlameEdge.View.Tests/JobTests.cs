@@ -102,7 +102,8 @@ public class JobTests
         await using var page = await OpenAsync();
         var text = new string(' ', ViewServer.LongestBody + 1);
 
-        using var control = Press(page.Origin, "/api/job/control", new { name = text, command = "stop" });
+        using var control = Press(page.Origin, "/api/job/control", new { });
+        OfferBody(control, new { name = text, command = "stop" });
         using var submission = Press(page.Origin, "/api/job/submit", new { file = "mine.yaml", text });
         using var refused = await page.Browser.SendAsync(control, Token);
         using var read = await page.Browser.SendAsync(submission, Token);

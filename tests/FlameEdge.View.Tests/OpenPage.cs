@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
@@ -54,7 +55,7 @@ internal sealed class OpenPage : IAsyncDisposable
 
     /// <summary>A browser that nobody has given the key.</summary>
     public HttpClient NewBrowser() =>
-        new(new SocketsHttpHandler { CookieContainer = new CookieContainer() })
+        new(new SocketsHttpHandler { CookieContainer = new CookieContainer(), Expect100ContinueTimeout = Timeout.InfiniteTimeSpan })
         {
             BaseAddress = new(Origin),
             Timeout = TimeSpan.FromSeconds(30),
@@ -74,6 +75,17 @@ internal sealed class OpenPage : IAsyncDisposable
         request.Headers.Add("Origin", origin);
         request.Headers.Add("X-FlameEdge", "1");
         return request;
+    }
+
+    /// <summary>
+    /// Gives a request a body that is sent only if the server accepts its length.
+    /// The server closes the connection after a body that is too long, so a client that still writes would miss the answer.
+    /// </summary>
+    public static void OfferBody(HttpRequestMessage request, object body)
+    {
+        request.Content?.Dispose();
+        request.Content = new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json");
+        request.Headers.ExpectContinue = true;
     }
 
     public async ValueTask DisposeAsync()

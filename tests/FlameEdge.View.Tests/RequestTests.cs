@@ -37,13 +37,16 @@ public class RequestTests
         await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
             request.Content!.Headers.ContentType = new("text/plain")
         ); // It has a body.
-        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
-            request.Content = new StringContent(
-                $$"""{"id":"{{Press1}}","answer":"bearing","more":"{{new string('x', ViewServer.LongestBody)}}"}""",
-                Encoding.UTF8,
-                "application/json"
-            )
-        );
+        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request => OfferBody(
+                request,
+                new
+                {
+                    id = Press1,
+                    answer = "bearing",
+                    question = "w81",
+                    more = new string('x', ViewServer.LongestBody),
+                }
+            ));
         await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
             request.Content = new StringContent($$"""{"id":"{{Press1}}"}""", Encoding.UTF8, "application/json")
         );
