@@ -110,6 +110,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>The last loss of a connection; null if none was lost.</summary>
     public ConnectionLoss? LastLoss => _keeper.LastLoss;
 
+    /// <inheritdoc cref="ConnectionKeeper.Lost"/>
+    public Action? Lost
+    {
+        get => _keeper.Lost;
+        set => _keeper.Lost = value;
+    }
+
     /// <inheritdoc cref="ConnectionKeeper.LastFailure"/>
     public string? LastFailure => _keeper.LastFailure;
 

@@ -32,13 +32,14 @@ internal sealed class MqttLiveBoard : ILiveBoard
     public MqttLiveBoard(MqttSession session, TimeProvider time)
     {
         _session = session;
-        _cuts = new(time);
         _held = new(session.Logger);
         _stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
         foreach (var request in _stored?.Load(session.Agent) ?? [])
         {
             _held.Add(request);
         }
+
+        _cuts = new(time, session.Options is { RequestFolder: { } place, IsCluster: false } ? new(place, time) : null);
     }
 
     /// <inheritdoc/>
@@ -138,6 +139,24 @@ internal sealed class MqttLiveBoard : ILiveBoard
             {
                 _cuts.End(_session.Control.Lasted);
             }
+        }
+    }
+
+    /// <inheritdoc cref="LineCuts.Lose"/>
+    public void NoteLoss()
+    {
+        lock (_gate)
+        {
+            _cuts.Lose();
+        }
+    }
+
+    /// <inheritdoc cref="LineCuts.Connect"/>
+    public void NoteConnection()
+    {
+        lock (_gate)
+        {
+            _cuts.Connect();
         }
     }
 

@@ -124,6 +124,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
         _obstacles = new(Control, Bulk, _channels);
         Own = new MqttTopicFeed(Bulk, "notices");
         _live = new MqttLiveBoard(this, time);
+        Control.Lost = _live.NoteLoss;
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
         _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own.Routes);
         _review = options.IsVisit ? StartReview() : null;
@@ -450,6 +451,7 @@ internal sealed class MqttSession : IContact, IAsyncDisposable
 
     private void OnControlConnected()
     {
+        _live.NoteConnection();
         _review?.Connected();
         _refresh.Connected();
         _deletions.Connected();

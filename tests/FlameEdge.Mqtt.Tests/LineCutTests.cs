@@ -4,9 +4,13 @@ using FlameEdge.Testing;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>How long a request may have waited for a line that was cut.</summary>
-public sealed class LineCutTests
+public sealed class LineCutTests : IDisposable
 {
+    private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly TestClock _time = new();
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData(5, 3605)]
@@ -37,5 +41,86 @@ public sealed class LineCutTests
         cuts.End(TimeSpan.FromSeconds(60));
 
         Assert.Equal(secondsWaited, cuts.LongestWait.TotalSeconds);
+    }
+
+    [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 0)]
+    public void A_cut_counts_from_before_the_restarts_during_it(bool isCut, int hoursWaited)
+    {
+        var first = Connected();
+        _time.Advance(5 * s_hour);
+        if (isCut)
+        {
+            first.Lose();
+            _time.Advance(s_hour);
+            Started();
+        }
+
+        _time.Advance(s_hour);
+
+        Assert.Equal(hoursWaited * s_hour, Connected().LongestWait);
+        Assert.Equal(TimeSpan.Zero, Connected().LongestWait);
+    }
+
+    [Fact]
+    public void So_does_the_cut_of_a_bridge_whose_sign_is_read_late()
+    {
+        var first = Connected();
+        first.TakeBridge("0"u8);
+        first.Lose();
+        first.Connect();
+        var last = first;
+        for (var restart = 0; restart < 2; restart++)
+        {
+            _time.Advance(s_hour);
+            last = Connected();
+            _time.Advance(s_hour);
+            last.TakeBridge("0"u8);
+        }
+
+        last.TakeBridge("1"u8);
+
+        Assert.Equal(4 * s_hour, last.LongestWait);
+        Assert.Equal(TimeSpan.Zero, Connected().LongestWait);
+    }
+
+    [Fact]
+    public void A_later_cut_of_the_bridge_does_not_continue_the_one_before_the_start()
+    {
+        Connected().TakeBridge("0"u8);
+        _time.Advance(5 * s_hour);
+        var cuts = Connected();
+        Assert.Equal(5 * s_hour, cuts.LongestWait);
+        cuts.TakeBridge("1"u8);
+        _time.Advance(s_hour);
+
+        cuts.TakeBridge("0"u8);
+        _time.Advance(s_hour);
+        cuts.TakeBridge("1"u8);
+
+        Assert.Equal(s_hour, cuts.LongestWait);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("\0\0\0")]
+    [InlineData("1999-01")]
+    [InlineData("9999-01-01T00:00:00.0000000+00:00")]
+    public void A_damaged_file_or_a_clock_that_is_behind_gives_no_wait(string text)
+    {
+        File.WriteAllText(_folder["cut"], text);
+
+        Assert.Equal(TimeSpan.Zero, Connected().LongestWait);
+    }
+
+    private LineCuts Started() => new(_time, new(_folder.Path, _time));
+
+    private LineCuts Connected()
+    {
+        var cuts = Started();
+        cuts.End(TimeSpan.Zero);
+        cuts.Connect();
+        return cuts;
     }
 }

@@ -23,17 +23,15 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
 
     /// <summary>The earliest time at which an old request may have been sent; null if it is fresh, or if that is not known.</summary>
     public DateTimeOffset? EarliestOf(LiveMessage request, DateTimeOffset now) =>
-        request.IsLate ? stopped
-        : MayBeOld(request) ? now - request.LongestWait
-        : null;
+        CutOf(request, now) is var cut && request.IsLate && (cut is null || stopped < cut) ? stopped : cut;
 
     /// <summary>Dates an answer, so that it refers to the device's behaviour before the start or the cut.</summary>
     /// <remarks>After a cut, a fresh answer may be among the old ones. So one that names its alarm or its time stays as it is.</remarks>
     public string Answer(LiveMessage request, string text, DateTimeOffset now) =>
         (MayBeOld(request) ? AnswerText.Read(text) : null) switch
         {
+            { At: null, Id: null, HasPeriod: false } answer when CutOf(request, now) is { } cut => Dated(answer, cut),
             { At: null } answer when request.IsLate => Dated(answer, started),
-            { At: null, Id: null, HasPeriod: false } answer => Dated(answer, now - request.LongestWait),
             _ => text,
         };
 
@@ -55,6 +53,10 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
             _ => (text, null),
         };
     }
+
+    // When the long cut began during which a request may have waited; null without one.
+    private static DateTimeOffset? CutOf(LiveMessage request, DateTimeOffset now) =>
+        request.LongestWait > s_doubt ? now - request.LongestWait : null;
 
     private static string Dated(AnswerText answer, DateTimeOffset time) =>
         JsonSerializer.Serialize(answer with { At = time.ToString("O", CultureInfo.InvariantCulture) }, AnswerJson.Default.AnswerText);

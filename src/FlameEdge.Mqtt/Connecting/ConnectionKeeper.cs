@@ -40,6 +40,9 @@ internal sealed partial class ConnectionKeeper(
     /// <summary>The last loss of a connection; null if none was lost.</summary>
     public ConnectionLoss? LastLoss { get; private set; }
 
+    /// <summary>Called when a connection has ended, unless the program stops.</summary>
+    public Action? Lost { get; set; }
+
     /// <summary>Why the last attempt to connect again failed; null if it succeeded.</summary>
     public string? LastFailure { get; private set; }
 
@@ -137,6 +140,7 @@ internal sealed partial class ConnectionKeeper(
                 return;
             }
 
+            Lost?.Invoke();
             if (!connection.Lost.IsCancellationRequested)
             {
                 // The program has moved to another node of the cluster.

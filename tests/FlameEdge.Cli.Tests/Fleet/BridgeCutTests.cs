@@ -98,6 +98,35 @@ public sealed class BridgeCutTests : IDisposable
     }
 
     [Fact]
+    public async Task That_holds_if_the_agent_restarts_during_the_cut()
+    {
+        await using var fleet = await StartFleetAsync();
+        await using var line = new TcpProxy(() => fleet.Port);
+        await using var person = await VisitAsync(fleet);
+        var options = new MqttOptions
+        {
+            Broker = new($"mqtt://127.0.0.1:{line.Port}"),
+            PostsState = true,
+            RequestFolder = _folder["requests"],
+        };
+        await using (var first = await MqttSession.ConnectAsync(options, new("gw-1"), cancellationToken: Stop))
+        {
+            await using var heard = first.Live.WatchAsync(first.Agent, [LiveKind.Command], Stop).GetAsyncEnumerator(Stop);
+            await Eventually.RepeatAsync(() => SendAsync(person, $"{Ovens}/oven-1/command", "test"), until: WaitOfAsync(heard, "test"));
+            line.Cut(staysDown: true);
+            await Eventually.HoldsAsync(() => first.Control.LastLoss is not null);
+        }
+
+        await SendAsync(person, $"{Ovens}/oven-1/command", "pause 1h");
+        line.Restore();
+        var later = new ShiftedClock { Ahead = TimeSpan.FromMinutes(40) };
+        await using var agent = await MqttSession.ConnectAsync(options, new("gw-1"), time: later, cancellationToken: Stop);
+        await using var commands = agent.Live.WatchAsync(agent.Agent, [LiveKind.Command], Stop).GetAsyncEnumerator(Stop);
+
+        Assert.InRange((await WaitOfAsync(commands, "pause 1h").WaitAsync(Eventually.Limit, Stop)).TotalMinutes, 40, 50);
+    }
+
+    [Fact]
     public async Task An_alarm_that_begins_late_in_a_cut_reaches_the_fleet()
     {
         await using var fleet = await StartFleetAsync();

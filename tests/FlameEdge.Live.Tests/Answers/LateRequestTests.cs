@@ -67,16 +67,17 @@ public sealed class LateRequestTests
     }
 
     [Theory]
-    [InlineData("worn", new[] { 10f })]
-    [InlineData("""{"from":"2026-03-02T00:29:30Z","class":"worn"}""", new[] { 30f })]
-    public async Task An_answer_that_arrives_after_a_cut_is_about_the_time_before_it_unless_it_names_another(string text, float[] labelled)
+    [InlineData("worn", false, new[] { 10f })]
+    [InlineData("worn", true, new[] { 10f })]
+    [InlineData("""{"from":"2026-03-02T00:29:30Z","class":"worn"}""", false, new[] { 30f })]
+    public async Task An_answer_after_a_cut_is_about_the_time_before_it_unless_it_names_another(string text, bool isLate, float[] labelled)
     {
         var played = Played("worn");
-        var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
+        var late = new LateRequests(stopped: null, played.Time.GetUtcNow() + (isLate ? 30 * s_minute : TimeSpan.Zero));
         var minute = 0;
         await played.PlayAsync(30 * s_minute, s_minute, ("press-1", () => [++minute, 0]));
 
-        var request = s_request with { LongestWait = 19.5 * s_minute };
+        var request = s_request with { IsLate = isLate, LongestWait = 19.5 * s_minute };
         Assert.Null(played.Monitor.Requests.Answer("press-1", late.Answer(request, text, played.Time.GetUtcNow())));
         await played.PlayAsync(s_minute, s_minute);
 
@@ -106,6 +107,20 @@ public sealed class LateRequestTests
 
         Assert.Equal((state, state == "new"), (agent.Shown("a")?.Incident?.State, why is not null));
         Assert.Equal(command.EndsWith("on my way", StringComparison.Ordinal) ? "on my way" : null, agent.Shown("a")?.Note?.Text);
+    }
+
+    [Theory]
+    [InlineData(0, 50)]
+    [InlineData(30, 50)]
+    [InlineData(90, 90)]
+    public void A_request_after_a_restart_during_a_cut_may_be_from_before_both(int minutesCut, int minutesOld)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddDays(1);
+        var late = new LateRequests(stopped: now - (50 * s_minute), now);
+
+        var earliest = late.EarliestOf(s_request with { IsLate = true, LongestWait = minutesCut * s_minute }, now);
+
+        Assert.Equal(minutesOld * s_minute, now - earliest);
     }
 
     [Theory]
