@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Standby;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
@@ -56,6 +57,18 @@ public sealed class LastCheckpointTests
         _job.Fleet.Pass(120);
 
         Assert.Equal((JobPhase.Stopped, 4, reason), (_job.Status.State, _job.Status.Round, _job.Status.Reason));
+    }
+
+    [Fact]
+    public void After_a_takeover_it_names_only_the_round_of_the_new_controller()
+    {
+        Life.Keep(new("aggregator_0", RepeatingJob.Hash(1), 2, "run"));
+        var former = _job.Status with { State = JobPhase.Stopped, Round = 4, Reason = "on demand; the controller's model is of round 3" };
+
+        CatchUp.Apply(Life.Record, _job.Fleet.Core.Fleet, former, default);
+        _job.Fleet.Pass(120);
+
+        Assert.Equal("on demand; the controller's model is of round 2", _job.Status.Reason);
     }
 
     private void End(int storedRound, CheckpointNote? last)

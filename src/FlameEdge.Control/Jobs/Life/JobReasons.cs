@@ -5,6 +5,8 @@ namespace FlameEdge.Control.Jobs.Life;
 /// <summary>Writes the readable reason for a job's state.</summary>
 internal static class JobReasons
 {
+    private const string ModelRound = "the controller's model is of round";
+
     private const int Longest = 600;
 
     /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
@@ -27,10 +29,14 @@ internal static class JobReasons
         record.Results.Find(static result => !result.Run.IsPassedOver && result.Run.Newest?.Round < result.Run.Round)?.Run.Newest switch
         {
             null => reason,
-            var kept when record.Outcome == JobPhase.Stopped => $"{reason}; the controller's model is of round {kept.Round}",
-            var kept => $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
+            var kept when record.Outcome == JobPhase.Stopped => $"{reason}; {ModelRound} {kept.Round}",
+            var kept => $"{reason}; {ModelRound} {kept.Round}, and the last one is in results/{record.Job} "
                 + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}",
         };
+
+    /// <summary>Another controller's reason without the round of its model, which may differ from this controller's.</summary>
+    public static string WithoutModelRound(string reason) =>
+        string.Join("; ", reason.Split("; ").Where(static part => !part.StartsWith(ModelRound, StringComparison.Ordinal)));
 
     /// <summary>Workers with their reasons; equal reasons are named once.</summary>
     public static string Sentences(IEnumerable<(string Worker, string Why)> found)

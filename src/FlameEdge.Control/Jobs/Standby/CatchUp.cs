@@ -26,9 +26,8 @@ internal static class CatchUp
             record.OverSince = now.World;
             record.Round = former.Round;
             record.Results.ForEach(result => result.Run.Round = former.Round);
-            record.Reason = former is { State: JobPhase.Completed, Reason: { } why }
-                ? JobReasons.WithModelRound(why, record)
-                : former.Reason;
+            var why = former.Reason is { } reason ? JobReasons.WithoutModelRound(reason) : null;
+            record.Reason = former.State == JobPhase.Completed && why is not null ? JobReasons.WithModelRound(why, record) : why;
             record.Workers.ForEach(static worker => worker.Phase = WorkPhase.Done);
             return;
         }
