@@ -33,7 +33,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
     {
         _session = session;
         _held = new(session.Logger);
-        _stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
+        _stored = session.Options.RequestFolder is { } folder ? new(folder, time, session.Logger) : null;
         foreach (var request in _stored?.Load(session.Agent) ?? [])
         {
             _held.Add(request);

@@ -83,14 +83,14 @@ public sealed class AwayRequestTests
     {
         using var log = new TestLog();
         using var folder = new TemporaryFolder();
-        var stored = new StoredRequests(folder.Path, log.CreateLogger("stored"));
+        var stored = new StoredRequests(folder.Path, TimeProvider.System, log.CreateLogger("stored"));
         for (var number = 1; number <= 1100; number++)
         {
             stored.Add(new(s_commands with { Kind = LiveKind.Answer }, BitConverter.GetBytes(number)));
         }
 
         File.WriteAllText(folder["1"], """{"dataset":"ov""");
-        var loaded = new StoredRequests(folder.Path, log.CreateLogger("stored")).Load(s_agent);
+        var loaded = new StoredRequests(folder.Path, TimeProvider.System, log.CreateLogger("stored")).Load(s_agent);
 
         Assert.Equal(Enumerable.Range(2, 999), loaded.Select(static request => BitConverter.ToInt32(request.Payload.Span)));
         Assert.Equal(LiveKind.Answer, loaded[0].Topic.Kind);
@@ -102,7 +102,7 @@ public sealed class AwayRequestTests
     {
         using var log = new TestLog();
         using var folder = new TemporaryFolder();
-        var stored = new StoredRequests(folder["missing"], log.CreateLogger("stored"));
+        var stored = new StoredRequests(folder["missing"], TimeProvider.System, log.CreateLogger("stored"));
 
         Assert.Equal(s_commands, stored.Add(new(s_commands, "test"u8.ToArray())).Topic);
         stored.Add(new(s_commands, "test"u8.ToArray()));

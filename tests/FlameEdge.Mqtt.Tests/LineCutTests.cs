@@ -1,5 +1,7 @@
+using FlameEdge.Channels;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Mqtt.Tests;
 
@@ -64,7 +66,7 @@ public sealed class LineCutTests : IDisposable
     }
 
     [Fact]
-    public void So_does_the_cut_of_a_bridge_whose_sign_is_read_late()
+    public void A_cut_of_the_bridge_survives_restarts_after_which_its_sign_is_read_late()
     {
         var first = Connected();
         first.TakeBridge("0"u8);
@@ -112,6 +114,22 @@ public sealed class LineCutTests : IDisposable
         File.WriteAllText(_folder["cut"], text);
 
         Assert.Equal(TimeSpan.Zero, Connected().LongestWait);
+    }
+
+    [Fact]
+    public void A_stored_request_keeps_its_wait_and_one_of_an_earlier_version_has_none()
+    {
+        File.WriteAllText(_folder["1"], """{"dataset":"ovens","device":"oven-1","isAnswer":false,"payload":"cmVzdW1l"}""");
+        var topic = new LiveTopic(new("bakery"), "ovens", "oven-1", LiveKind.Command);
+        var stored = new StoredRequests(_folder.Path, _time, NullLogger.Instance);
+        stored.Load(topic.Agent);
+        stored.Add(new(topic, "pause 1h"u8.ToArray()) { LongestWait = s_hour });
+        stored.Add(new(topic, "pause 2h"u8.ToArray()));
+        _time.Advance(s_hour);
+
+        var loaded = new StoredRequests(_folder.Path, _time, NullLogger.Instance).Load(topic.Agent);
+
+        Assert.Equal([0, 2, 0], loaded.Select(static request => request.LongestWait.TotalHours));
     }
 
     private LineCuts Started() => new(_time, new(_folder.Path, _time));

@@ -14,7 +14,7 @@ namespace FlameEdge.Mqtt.Sessions;
 /// </remarks>
 /// <param name="folder">A folder for these files alone.</param>
 /// <param name="logger">Logs a warning when files cannot be read or written.</param>
-internal sealed partial class StoredRequests(string folder, ILogger logger)
+internal sealed partial class StoredRequests(string folder, TimeProvider time, ILogger logger)
 {
     private readonly Lock _gate = new();
     private readonly Queue<long> _numbers = new();
@@ -33,7 +33,9 @@ internal sealed partial class StoredRequests(string folder, ILogger logger)
                 if (Read(number) is { } stored)
                 {
                     _numbers.Enqueue(number);
-                    requests.Add(Numbered(new(new(agent, stored.Dataset, stored.Device, stored.Kind), stored.Payload), number));
+                    var topic = new LiveTopic(agent, stored.Dataset, stored.Device, stored.Kind);
+                    var wait = time.GetUtcNow() - stored.CutAt ?? TimeSpan.Zero;
+                    requests.Add(Numbered(new(topic, stored.Payload) { LongestWait = wait }, number));
                 }
             }
         }
@@ -94,7 +96,10 @@ internal sealed partial class StoredRequests(string folder, ILogger logger)
     private void Write(LiveMessage request, long number)
     {
         var payload = request.Payload[..Math.Min(request.Payload.Length, HeldRequests.LongestBytes)].ToArray();
-        var stored = new StoredRequest(request.Topic.Dataset, request.Topic.Device, request.Topic.Kind == LiveKind.Answer, payload);
+        var stored = new StoredRequest(request.Topic.Dataset, request.Topic.Device, request.Topic.Kind == LiveKind.Answer, payload)
+        {
+            CutAt = request.LongestWait > TimeSpan.Zero ? time.GetUtcNow() - request.LongestWait : null,
+        };
         try
         {
             File.WriteAllBytes(PathOf(number), JsonSerializer.SerializeToUtf8Bytes(stored, StoredRequestJson.Default.StoredRequest));

@@ -98,7 +98,7 @@ public sealed class BridgeCutTests : IDisposable
     }
 
     [Fact]
-    public async Task That_holds_if_the_agent_restarts_during_the_cut()
+    public async Task A_command_arrives_with_the_length_of_a_cut_during_which_the_agent_has_restarted()
     {
         await using var fleet = await StartFleetAsync();
         await using var line = new TcpProxy(() => fleet.Port);
