@@ -38,7 +38,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <param name="table">The rows of <paramref name="source"/>, which others may follow.</param>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table, int[] part, RowTable source)
     {
-        var sound = dataset is { Predicts: PredictionKind.Number, KeepsFailedReads: false }
+        var sound = dataset is { Predicts: PredictionKind.Number, Rules.SkipsFailedReads: true }
             ? FailedCells.WithSoundLabels(table, part)
             : part;
         return Split(dataset, table, sound, source) with { Failed = part.Length - sound.Length };

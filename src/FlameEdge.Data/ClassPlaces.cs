@@ -1,4 +1,5 @@
 using FlameEdge.Models.Description;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data;
@@ -16,7 +17,7 @@ internal static class ClassPlaces
         }
 
         var exact = description.Classes.Index().ToDictionary(known => known.Item, known => known.Index, StringComparer.Ordinal);
-        var compared = description.Rules == DataRules.Former ? description.Classes : description.Classes.Select(ComposedText.Of);
+        var compared = ReadingRules.Of(description).ComposesNames ? description.Classes.Select(ComposedText.Of) : description.Classes;
         var similar = compared.Index().ToLookup(known => known.Item, known => known.Index, StringComparer.OrdinalIgnoreCase);
         return
         [

@@ -82,7 +82,10 @@ public class YesNoTests : TemporaryFiles
         var dataset = Fan("Y", "N");
 
         Assert.True(_loader.Survey(dataset).DependsOnRules);
-        Assert.Equal(["heat"], _loader.Survey(dataset with { HasFormerRules = true }).Columns.Select(column => column.Column));
+        Assert.Equal(
+            ["heat"],
+            _loader.Survey(dataset with { Rules = ReadingRules.OfSurvey(DataRules.Former) }).Columns.Select(column => column.Column)
+        );
     }
 
     [Fact]

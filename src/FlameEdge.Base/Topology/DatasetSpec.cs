@@ -85,11 +85,8 @@ public sealed record DatasetSpec
     /// </summary>
     internal bool OffersScale { get; init; }
 
-    /// <summary>True to take failed reads for values, as runs do that 0.5.0 or an older release has begun.</summary>
-    internal bool KeepsFailedReads { get; init; }
-
-    /// <summary>True to report on the dataset's files by the rules of version 59fe7813.</summary>
-    internal bool HasFormerRules { get; init; }
+    /// <summary>The rules by which the dataset is surveyed or loaded.</summary>
+    internal ReadingRules Rules { get; init; }
 
     /// <summary>The number of features that the job's model takes; 0 if the model file fixes the number, null if the data decide.</summary>
     internal int? ModelInputs { get; init; }
@@ -154,7 +151,7 @@ public sealed record DatasetSpec
             IsScored = asked.IsScored,
             ReportsSums = asked.ReportsSums,
             OffersScale = asked.OffersScale && !Standardize.IsWritten,
-            HasFormerRules = asked.HasFormerRules,
+            Rules = asked.Rules,
             ModelInputs = asked.ModelInputs,
             ModelSample = asked.ModelSample,
             TakesPlanes = asked.TakesPlanes,
@@ -301,20 +298,11 @@ public sealed record SourceSpec
     /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
     internal int? Bits { get; init; }
 
-    /// <summary>True to hold out rows and shrink pictures as version 47035ed8 did.</summary>
-    internal bool HasFormerSamples { get; init; }
+    /// <summary>The rules by which the source's files are read.</summary>
+    internal ReadingRules Rules { get; init; }
 
-    /// <summary>True if an autoencoder of pixels or sound takes all files as usual, as in release 0.5.0.</summary>
-    internal bool HasFormerUsual { get; init; }
-
-    /// <summary>True to take each top folder for a class, as version 47035ed8 did.</summary>
+    /// <summary>True to take each top folder for a class, for a run of version 47035ed8 with a class such as <c>test</c>.</summary>
     internal bool HasFormerFolders { get; init; }
-
-    /// <summary>True to read the source's files by the rules of version 59fe7813.</summary>
-    internal bool HasFormerRules { get; init; }
-
-    /// <summary>True to take lines of totals and averages for rows, as runs do that 0.5.0 or an older release has begun.</summary>
-    internal bool KeepsSummaries { get; init; }
 
     /// <summary>All measured values that are learned.</summary>
     internal IReadOnlyList<LabelSpec> Numbers => Labels.Count > 0 || Label is null ? Labels : [new() { Column = Label }];

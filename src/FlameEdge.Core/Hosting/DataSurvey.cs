@@ -38,7 +38,7 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
         {
             try
             {
-                var ruled = dataset with { HasFormerRules = stored?.Rules == DataRules.Former };
+                var ruled = dataset with { Rules = ReadingRules.OfSurvey(stored?.Rules ?? DataRules.Current) };
                 if (await datasets.SurveyAsync(ruled, cancellationToken) is { } report)
                 {
                     var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;

@@ -1,3 +1,5 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Data.Csv;
 
 /// <summary>The columns of a file to keep as numbers and as texts. A column may be kept as both.</summary>
@@ -12,11 +14,8 @@ internal sealed record CsvColumns(
     bool FindNumbers
 )
 {
-    /// <summary>True to read the cells by <see cref="Models.Description.DataRules.Former"/>.</summary>
-    public bool HasFormerRules { get; init; }
-
-    /// <inheritdoc cref="Topology.SourceSpec.KeepsSummaries"/>
-    public bool KeepsSummaries { get; init; }
+    /// <summary>The rules by which the cells are read.</summary>
+    public ReadingRules Rules { get; init; }
 
     /// <summary>Columns that neither <see cref="FindNumbers"/> nor <c>*</c> includes.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
@@ -28,8 +27,7 @@ internal sealed record CsvColumns(
     public bool MayDropRows { get; init; }
 
     /// <summary>A cache key that differs whenever the parsed table would.</summary>
-    public string Key =>
-        $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}|{KeepsSummaries}|{Joined(Ignored)}";
+    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{Rules.Key}|{Joined(Ignored)}";
 
     /// <summary>Joins names independently of their order. Each has a length prefix, so one name cannot look like two.</summary>
     public static string Joined(IReadOnlyList<string> names) =>

@@ -72,7 +72,7 @@ internal sealed class CsvRows : RowTable
     public IReadOnlyList<DescribedFeature> Features => _features;
 
     private IReadOnlyList<string> NamedClasses =>
-        _source.HasFormerRules ? _source.ClassNames : [.. _source.ClassNames.Select(ComposedText.Of).Distinct(StringComparer.Ordinal)];
+        _source.Rules.ComposesNames ? [.. _source.ClassNames.Select(ComposedText.Of).Distinct(StringComparer.Ordinal)] : _source.ClassNames;
 
     /// <summary>Opens the files, selects the rows and finds classes and features.</summary>
     /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
@@ -448,8 +448,7 @@ internal sealed class CsvRows : RowTable
 
         return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0)
         {
-            HasFormerRules = source.HasFormerRules,
-            KeepsSummaries = source.KeepsSummaries,
+            Rules = source.Rules,
             Ignored = source.Ignore,
         };
     }

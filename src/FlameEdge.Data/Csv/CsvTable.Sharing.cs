@@ -47,7 +47,7 @@ internal sealed partial class CsvTable
             }
 
             table._numbers[name] = column = column.Shared();
-            if (isAsked && !column.IsYesNo && !HasFormerRules)
+            if (isAsked && !column.IsYesNo && Rules.ReadsYesNo)
             {
                 column.ReadYesNo(isAsked);
             }
@@ -90,7 +90,7 @@ internal sealed partial class CsvTable
             {
                 if (spare.LimitOf(records[column.Index].ToString(), column.Name == label) is > 0 and var limit)
                 {
-                    _spare.Add(column.Name, (new(column.Name, column.Index, _missing, composes: !HasFormerRules), limit));
+                    _spare.Add(column.Name, (new(column.Name, column.Index, _missing, Rules.ComposesNames), limit));
                 }
             }
         }

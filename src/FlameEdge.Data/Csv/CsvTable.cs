@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -41,7 +42,6 @@ internal sealed partial class CsvTable
     // Reads the cells of the given ascending rows from the file again. Null after the rows have been reordered.
     private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
-    private readonly bool _keepsSummaries;
     private List<int> _worded = [];
 
     // Threads may compute this twice, and get the same result.
@@ -53,13 +53,11 @@ internal sealed partial class CsvTable
         _columns = columns;
         _form = form;
         _spec = spec;
-        HasFormerRules = columns.HasFormerRules;
-        _keepsSummaries = columns.KeepsSummaries || HasFormerRules;
         IsAligned = form.Separator == CsvRecords.Blanks;
         _notes = [.. form.Notes];
         _missing = new MissingMarks(spec.Missing);
-        Columns = HasFormerRules ? form.Names : Composed(form.Names);
-        _names = new(Columns, composes: !HasFormerRules);
+        Columns = Rules.ComposesNames ? Composed(form.Names) : form.Names;
+        _names = new(Columns, Rules.ComposesNames);
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
         var isAny = columns.Required is ["*"];
         string[] required = [.. columns.Required.Select(NameLike)];
@@ -76,8 +74,6 @@ internal sealed partial class CsvTable
         _form = table._form;
         _spec = table._spec;
         Columns = table.Columns;
-        HasFormerRules = table.HasFormerRules;
-        _keepsSummaries = table._keepsSummaries;
         IsAligned = table.IsAligned;
         _notes = table._notes;
         _missing = table._missing;
@@ -101,10 +97,10 @@ internal sealed partial class CsvTable
     /// <summary>A number that no other table of this process has.</summary>
     public long Reading { get; } = Interlocked.Increment(ref s_readings);
 
-    /// <summary>True if the table was read by <see cref="Models.Description.DataRules.Former"/>.</summary>
-    public bool HasFormerRules { get; }
+    /// <summary>The rules by which the table was read.</summary>
+    public ReadingRules Rules => _columns.Rules;
 
-    /// <summary>True if <see cref="Models.Description.DataRules.Former"/> would give the table other names or numbers.</summary>
+    /// <summary>True if <see cref="DataRules.Former"/> would give the table other names or numbers.</summary>
     public bool DependsOnRules =>
         _hasOtherForms
         || SumRows.Count > 0
@@ -148,7 +144,7 @@ internal sealed partial class CsvTable
     public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
     {
         var form = FormOf(folder, path, spec, columns.Numbers.Concat(columns.Texts));
-        form = columns.KeepsSummaries ? form with { FirstColumn = null } : form;
+        form = columns.Rules.SkipsTotals ? form : form with { FirstColumn = null };
         for (var reading = 1; ; reading++)
         {
             var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form, step));
@@ -245,7 +241,7 @@ internal sealed partial class CsvTable
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
     /// <inheritdoc cref="SummaryRows.SumRowsOf"/>
-    public IReadOnlySet<int> SumRows => _sumRows ??= _keepsSummaries ? [] : SummaryRows.SumRowsOf(this, _worded);
+    public IReadOnlySet<int> SumRows => _sumRows ??= Rules.SkipsSumRows ? SummaryRows.SumRowsOf(this, _worded) : [];
 
     /// <summary>The odd cells that many of these columns have.</summary>
     public SharedCells Shared => field ??= new(this);
@@ -336,7 +332,7 @@ internal sealed partial class CsvTable
             var isText = texts.Contains(name);
             if (isText)
             {
-                _texts.Add(name, new TextColumn(name, index, _missing, composes: !HasFormerRules));
+                _texts.Add(name, new TextColumn(name, index, _missing, Rules.ComposesNames));
             }
 
             if (_asked.Contains(name) || (columns.FindNumbers && !isText && !ignored.Contains(name)))
@@ -438,7 +434,7 @@ internal sealed partial class CsvTable
         DropLargeSpares();
         RequireRoom(budget, growthBytes: 0);
 
-        foreach (var column in HasFormerRules ? [] : _numbers.Values.ToArray())
+        foreach (var column in Rules.ReadsYesNo ? _numbers.Values.ToArray() : [])
         {
             column.ReadYesNo(_asked.Contains(column.Name));
         }

@@ -129,7 +129,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
     /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
     public DescribedRows Load(DatasetSpec dataset, DataDescription description, Func<int[], int[]>? some = null)
     {
-        var chosen = Open(By(dataset, description) with { HasFormerRules = description.Rules == DataRules.Former }, description);
+        var chosen = Open(By(dataset, description), description);
         var report = chosen.Table.Report(chosen.Rows);
         List<string> leftOut = [];
         var rows = Make(dataset, some is null ? chosen : chosen with { Rows = some(chosen.Rows) }, description, leftOut);
@@ -232,8 +232,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             (SampleFormats.Arrays, null) => source with { ModelSample = dataset.TakesPlanes ? ChannelsFirst.AnySize : null },
             _ => SampleSources.ReadBy(source, description),
         };
-        var ruled = sized with { HasFormerRules = dataset.HasFormerRules, KeepsSummaries = dataset.KeepsFailedReads };
-        var table = _sources.Open(ruled, SignalCuts.Of(dataset.Part));
+        var table = _sources.Open(sized, SignalCuts.Of(dataset.Part));
         if (dataset.Predicts == PredictionKind.Classes)
         {
             ClassColumns.Require(table, source);
@@ -249,11 +248,10 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             HasFailedReads = pooled.HasSkippedReads,
         };
 
-    // Only a run with a description can know that it has begun with the search for failed reads.
     private static DatasetSpec By(DatasetSpec dataset, DataDescription? description) =>
         dataset with
         {
-            KeepsFailedReads = description is not { SkipsFailedReads: true },
+            Rules = ReadingRules.Of(description),
         };
 
     // Autoencoders and textures have no limit in their predictors, but a failed read must not ruin their training.
@@ -271,7 +269,11 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
             };
 
     private static SourceSpec ReadFor(DatasetSpec dataset, SourceSpec source) =>
-        dataset.IsSolved ? source with { MaxPixelBytes = 0 } : source;
+        source with
+        {
+            Rules = dataset.Rules.ForTables,
+            MaxPixelBytes = dataset.IsSolved ? 0 : source.MaxPixelBytes,
+        };
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
@@ -310,7 +312,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         dataset.Standardize.Kind switch
         {
             "none" => null,
-            "local" => FeatureStatistics.Of([(table, rows)], !dataset.KeepsFailedReads),
+            "local" => FeatureStatistics.Of([(table, rows)], dataset.Rules.SkipsFailedReads),
             "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
             "given" => Given(dataset, table.ScaleCount),
             _ => throw NoStandardization(dataset),
@@ -357,8 +359,8 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         }
 
         // The column that names the parts is not a feature of the pool either. Sources with named features need not have it.
-        var isFormer = description is null or { Rules: DataRules.Former };
-        var partColumn = pool.Any(source => source.Features.Count == 0 || source.Window is not null || (source.NeedsTime && !isFormer))
+        var sortsByTime = ReadingRules.Of(description).SortsByTime;
+        var partColumn = pool.Any(source => source.Features.Count == 0 || source.Window is not null || (source.NeedsTime && sortsByTime))
             ? dataset.Part?.Column
             : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
@@ -373,14 +375,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
                         dataset,
                         [
                             .. pool.Select(source =>
-                                _sources.Open(
-                                    SampleSources.ReadBy(ReadFor(dataset, source), description) with
-                                    {
-                                        HasFormerRules = isFormer,
-                                        KeepsSummaries = !description.SkipsFailedReads,
-                                    },
-                                    cuts
-                                )
+                                _sources.Open(SampleSources.ReadBy(ReadFor(By(dataset, description), source), description), cuts)
                             ),
                         ],
                         description

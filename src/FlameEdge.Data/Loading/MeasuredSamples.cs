@@ -123,7 +123,7 @@ internal sealed class MeasuredSamples : IMeasuredRows
             ModelSample = description.SampleShape,
             MaxPixelBytes = MaxPixelBytes,
             Bits = description.Bits,
-            HasFormerSamples = description.SampleRules == SampleRules.Former,
+            Rules = ReadingRules.Of(description),
         };
         return (format, description) switch
         {

@@ -18,7 +18,7 @@ internal static class SampleSources
     /// <exception cref="DatasetException">The source is missing, broken or does not match its settings.</exception>
     public static SampleTable Open(SourceSpec source, SharedCache cache, SampleUse? given = null)
     {
-        var readsAll = source.Format == SampleFormats.Arrays || (source.HasFormerUsual && !source.IsTexture);
+        var readsAll = source.Format == SampleFormats.Arrays || (!source.Rules.SkipsUnusualFiles && !source.IsTexture);
         var unlabelled = readsAll ? SampleUse.Unlabelled : SampleUse.Usual;
         var use = given ?? (source.Predicts == PredictionKind.Input ? unlabelled : SampleUse.Labelled);
         Check(source);
@@ -36,14 +36,13 @@ internal static class SampleSources
             return source;
         }
 
-        var isFormer = description.SampleRules == SampleRules.Former;
+        var rules = ReadingRules.Of(description);
         return source with
         {
             ModelSample = description.Shape,
             Size = [],
-            HasFormerSamples = isFormer,
-            HasFormerUsual = description.SampleRules <= SampleRules.WholeFiles,
-            HasFormerFolders = isFormer && description.Classes.Any(FolderLevels.IsFormerClass),
+            Rules = rules,
+            HasFormerFolders = !rules.HoldsOutWholeFiles && description.Classes.Any(FolderLevels.IsFormerClass),
         };
     }
 
@@ -65,7 +64,7 @@ internal static class SampleSources
             () => PictureShape.Completed(given, Pictures.ShapesIn(source.Folder, folder, use)),
             static shape => sizeof(int) * shape.Length
         );
-        var form = new PictureForm(shape, source.Bits, source.HasFormerSamples);
+        var form = new PictureForm(shape, source.Bits, source.Rules);
         var staysInFiles = folder.Files.Count * form.Bytes > source.MaxPixelBytes;
         return ($"{folder.Stamp} {form.Key} {source.IsTexture} {staysInFiles}", () => source.IsTexture
                 ? Textures.Read(source.Folder, folder, form, use)

@@ -95,8 +95,7 @@ internal sealed class SourceTables(SharedCache cache, FetchedSources fetched)
 
     private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec)
     {
-        var key =
-            $"tables {columns.HasFormerRules} {columns.KeepsSummaries} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}";
+        var key = $"tables {columns.Rules.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}";
         var tables = cache.Get(key, () => new Data.Csv.FileTables(folder, path, spec), static file => file.Bytes);
         var table = tables.Of(columns, cache.MostBytes);
         cache.Get(key, () => tables, static file => file.Bytes); // The cache must count the new columns.
@@ -159,7 +158,7 @@ internal sealed class SourceTables(SharedCache cache, FetchedSources fetched)
     }
 
     private static string KeyOf(SourceSpec source, SignalCuts cuts) =>
-        $"{source.HasFormerRules} {source.KeepsSummaries} {cuts} {string.Join(' ', source.Numbers)} {SourceKey.Of(source)}";
+        $"{source.Rules.Key} {cuts} {string.Join(' ', source.Numbers)} {SourceKey.Of(source)}";
 
     private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
 

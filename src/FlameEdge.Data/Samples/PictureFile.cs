@@ -69,8 +69,9 @@ internal static class PictureFile
 
         // The decoder's last blocks may be partial. They lie at the right and lower edge of the stored picture, which EXIF may turn.
         var turn = (int)info.Orientation;
-        var down = new PlaneSide(image.Height, form.HasFormerEdges ? image.Height : (double)own[1] / denominator, turn is 3 or 4 or 7 or 8);
-        var across = new PlaneSide(image.Width, form.HasFormerEdges ? image.Width : (double)own[2] / denominator, turn is 2 or 3 or 6 or 7);
+        var isExact = form.Rules.ShrinksLikePillow;
+        var down = new PlaneSide(image.Height, isExact ? (double)own[1] / denominator : image.Height, turn is 3 or 4 or 7 or 8);
+        var across = new PlaneSide(image.Width, isExact ? (double)own[2] / denominator : image.Width, turn is 2 or 3 or 6 or 7);
         return Resized(image, new(down, across, shape[1], shape[2]), form);
     }
 

@@ -59,10 +59,10 @@ internal sealed class SampleTable : RowTable
     public override string Place(int row) => Samples.Place(_rows[row]);
 
     /// <inheritdoc/>
-    public override long? RecordingOf(int row) => _source.HasFormerSamples ? null : Samples.RecordingOf(_rows[row]);
+    public override long? RecordingOf(int row) => _source.Rules.HoldsOutWholeFiles ? Samples.RecordingOf(_rows[row]) : null;
 
     /// <inheritdoc/>
-    public override bool IsForScoring(int row) => !_source.HasFormerSamples && Samples.FileOf(_rows[row])?.IsForScoring == true;
+    public override bool IsForScoring(int row) => _source.Rules.HoldsOutWholeFiles && Samples.FileOf(_rows[row])?.IsForScoring == true;
 
     /// <inheritdoc/>
     public override float[]? SketchOf(int row) => Samples.SketchOf(_rows[row]);

@@ -60,7 +60,7 @@ internal static class BothRules
     {
         try
         {
-            return await datasets.SurveyAsync(dataset with { HasFormerRules = true }, cancellationToken);
+            return await datasets.SurveyAsync(dataset with { Rules = ReadingRules.OfSurvey(DataRules.Former) }, cancellationToken);
         }
         catch (DatasetException)
         {

@@ -120,7 +120,7 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
     private (string Class, double Confidence)? ClassOf(Picture picture)
     {
         var shape = Description is { IsTexture: true, KeepsProportions: true } ? picture.UsualShape : Description.Shape ?? [];
-        var form = new PictureForm(shape, Description.Bits, Description.SampleRules == SampleRules.Former);
+        var form = new PictureForm(shape, Description.Bits, ReadingRules.Of(Description));
         if (Description.IsTexture)
         {
             return Vote([picture.TextureAs(form)]);

@@ -23,10 +23,10 @@ internal static class TelemetryReports
             counts[rows.Labels.Span[row]]++;
         }
 
-        IReadOnlyList<string> classes = dataset.HasFormerRules ? settings.Classes : [.. settings.Classes.Select(ComposedText.Of)];
+        IReadOnlyList<string> classes = dataset.Rules.ComposesNames ? [.. settings.Classes.Select(ComposedText.Of)] : settings.Classes;
         var columns = LearnedColumns.Of(settings).All;
         var hasOtherForms = settings.Fields.Any(static field => ComposedText.Of(field) != field);
-        var composes = hasOtherForms && !dataset.HasFormerRules && !HasLookalikes(settings.Fields);
+        var composes = hasOtherForms && dataset.Rules.ComposesNames && !HasLookalikes(settings.Fields);
         var report = new DataReport
         {
             Source = $"telemetry '{settings.Name}'",

@@ -25,7 +25,7 @@ public sealed class ComposedTelemetryTests
     {
         Assert.True(ReportOf(Decomposed).DependsOnRules);
         Assert.False(ReportOf(Composed).DependsOnRules);
-        Assert.Equal(["fest", Decomposed], ReportOf(Decomposed, hasFormerRules: true).NamedClasses);
+        Assert.Equal(["fest", Decomposed], ReportOf(Decomposed, DataRules.Former).NamedClasses);
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public sealed class ComposedTelemetryTests
 
         Assert.Equal($"{Composed} mean", Assert.Single(description.Features).Column);
         Assert.True(ReportOf("lose", field: Decomposed).DependsOnRules);
-        Assert.Equal($"{Decomposed} mean", Assert.Single(ReportOf("lose", hasFormerRules: true, Decomposed).Columns).Column);
+        Assert.Equal($"{Decomposed} mean", Assert.Single(ReportOf("lose", DataRules.Former, Decomposed).Columns).Column);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class ComposedTelemetryTests
     [InlineData("no", 0)]
     public void Sensors_may_send_yes_and_no_as_files_do(string text, double value) => Assert.Equal(value, ReadingValue.Of(text));
 
-    private static DataReport ReportOf(string name, bool hasFormerRules = false, string field = "x")
+    private static DataReport ReportOf(string name, int rules = DataRules.Current, string field = "x")
     {
         var settings = new TelemetrySettings
         {
@@ -70,7 +70,7 @@ public sealed class ComposedTelemetryTests
             Features = ["mean"],
             Classes = ["fest", name],
         };
-        var dataset = new DatasetSpec { Id = new("bolts"), HasFormerRules = hasFormerRules };
+        var dataset = new DatasetSpec { Id = new("bolts"), Rules = ReadingRules.OfSurvey(rules) };
         return TelemetryReports.Of(dataset, settings, new Dataset("bolts", [1], 2, new float[] { 1, 2 }, new[] { 0, 1 }));
     }
 }

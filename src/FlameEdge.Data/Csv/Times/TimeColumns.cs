@@ -21,7 +21,7 @@ internal sealed record TimeColumns(IReadOnlyList<string> Names)
     public static TimeColumns Of(CsvTable table, SourceSpec source, string? partColumn)
     {
         string[] used = [.. source.Numbers.Select(static label => label.Column), .. source.Rows.Where.Keys, partColumn ?? string.Empty];
-        return Find(table, used) is { } found && !(found.DependsOnRules && table.HasFormerRules)
+        return Find(table, used) is { } found && (table.Rules.ReadsAllTimeForms || !found.DependsOnRules)
             ? found
             : throw SourceFile.Fault(
                 table.Path,

@@ -65,7 +65,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     {
         // 20260302 is a whole date, and 1330 is a whole time of day. Only its name tells 46083 from a count of seconds.
         return !columns.All(column => table.Numbers(column) is { IsNumeric: true })
-            || (columns is [var only] && !table.HasFormerRules && JoinedTime.IsNamed(only, ["date", "datum"]) && AreWholeDays(only))
+            || (columns is [var only] && table.Rules.ReadsAllTimeForms && JoinedTime.IsNamed(only, ["date", "datum"]) && AreWholeDays(only))
             || (columns.Count > 1 && AreMostAbove(columns[0], 9999))
             || (columns.Count == 4 && AreMostAbove(columns[^1], 24));
 
@@ -153,7 +153,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     {
         var values = column.Values.ToArray();
         var former = TimeNumbers.OfFormer(values);
-        var seconds = table.HasFormerRules ? former : TimeNumbers.Of(values);
+        var seconds = table.Rules.ReadsAllTimeForms ? TimeNumbers.Of(values) : former;
         return new(seconds, !seconds.AsSpan().SequenceEqual(former));
     }
 
@@ -168,7 +168,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     {
         // The method Of has checked that the table has these columns.
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)];
-        ClockForm? clock = table.HasFormerRules ? null : JoinedTime.FormOf(texts);
+        ClockForm? clock = table.Rules.ReadsAllTimeForms ? JoinedTime.FormOf(texts) : null;
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row, clock)).Distinct());
         var monthFirst = new double[table.Count];
         var isRewritten = false;
@@ -201,9 +201,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             var text = TextOf(texts, row, clock);
             if (!known.TryGetValue(text, out var times))
             {
-                var (plain, more) = table.HasFormerRules ? (TimeTexts.Former(text), 0) : TimeTexts.Plain(text, isRange);
+                var (plain, more) = table.Rules.ReadsAllTimeForms ? TimeTexts.Plain(text, isRange) : (TimeTexts.Former(text), 0);
                 var day = DayFirst(plain);
-                if (double.IsNaN(day) && !table.HasFormerRules && !StartsWithYear(plain))
+                if (double.IsNaN(day) && table.Rules.ReadsAllTimeForms && !StartsWithYear(plain))
                 {
                     day = MonthFirst(TimeTexts.WithDayFirst(plain));
                     isRewritten |= !double.IsNaN(day);
@@ -233,7 +233,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         // The order in 3/4/2025 is chosen for the whole column. The best order makes all cells valid, then keeps one direction, then has
         // the smallest steps.
         var former = FormerFit(dayFirst).CompareTo(FormerFit(monthFirst)) < 0 ? dayFirst : monthFirst;
-        var best = table.HasFormerRules ? former : all.MinBy(Fit) ?? former;
+        var best = table.Rules.ReadsAllTimeForms ? all.MinBy(Fit) ?? former : former;
         var asUsual = usual switch
         {
             DateOrder.MonthFirst => monthFirst,
@@ -269,7 +269,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     private static void RequireWholeDays(CsvTable table, double[] times)
     {
-        if (!table.HasFormerRules && FirstAfternoon(times) is >= 0 and var afternoon)
+        if (table.Rules.ReadsAllTimeForms && FirstAfternoon(times) is >= 0 and var afternoon)
         {
             throw SourceFile.Fault(
                 table.Place(afternoon),

@@ -29,7 +29,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         string[] labels = [.. source.Numbers.Select(static label => label.Column)];
         var rows = RowsOf(table, stamps, source.Time, labels, [.. parts, .. source.Rows.Where.Keys]);
         var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
-        if (table.HasFormerRules)
+        if (!table.Rules.SortsByTime)
         {
             return new(null, LineOf(rows, series, [.. series.SelectMany(one => Stretches.Runs(rows.Times, one))], source.Hold));
         }

@@ -28,7 +28,7 @@ internal sealed class StoredCopies(IStateStore state, JobKey series, DatasetId d
     /// <param name="id">The name that the job has for the dataset.</param>
     /// <param name="own">The dataset as the agent reads it.</param>
     public async Task<DatasetSpec> AddToAsync(DatasetId id, DatasetSpec own, CancellationToken cancellationToken) =>
-        id != dataset || own is { HasFormerRules: true } or { IsScored: true, HoldOut: 0 }
+        id != dataset || own.Rules != ReadingRules.Current || own is { IsScored: true, HoldOut: 0 }
             ? own
             : own with
             {
