@@ -26,7 +26,7 @@ internal static class EngineOpening
             context.Role,
             model with
             {
-                HasFormerTensors = context.HasFormerTensors,
+                HasFormerTensors = context.Job.Model is { HasFormerTensors: true },
             },
             sampleShape,
             classCount,

@@ -128,9 +128,6 @@ public sealed record RoleContext
     /// <summary>Why the run has not begun with the model of the last run. Its end reports these lines.</summary>
     internal List<string> StartDoubts { get; init; } = [];
 
-    /// <inheritdoc cref="ModelSpec.HasFormerTensors"/>
-    internal bool HasFormerTensors { get; init; }
-
     /// <summary>The channels that carry the role's own records; null if no <c>JobRunner</c> runs the role.</summary>
     internal MessageChannels? Messages { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class JobRunner(JobSetup setup)
     private readonly JobData _data = new(setup with { Datasets = ModelSamples.Of(setup) });
     private readonly ObserverGroup _observer = new(setup.Observer, new RoundMetrics(setup.Plan.Job.Name));
     private volatile JobPlan _plan = setup.Plan;
-    private bool _hasFormerTensors;
+    private JobPlan _planOfRoles = setup.Plan;
 
     /// <summary>The open channels of the workers of this process.</summary>
     public IEnumerable<IChannel> Channels => _open.Values.SelectMany(static channels => channels);
@@ -45,7 +45,7 @@ internal sealed class JobRunner(JobSetup setup)
         await CallerThread.LeaveAsync();
         var workers = Chosen();
         WorkerLosses.Require(setup, workers);
-        _hasFormerTensors = await ModelRules.HasFormerTensorsAsync(setup, cancellationToken);
+        _planOfRoles = await ModelRules.ApplyAsync(setup, cancellationToken);
         if (workers.Count == setup.Plan.Workers.Count)
         {
             await _data.AgreeAsync(cancellationToken);
@@ -305,7 +305,7 @@ internal sealed class JobRunner(JobSetup setup)
     private RoleContext ContextOf(WorkerPlan worker, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) =>
         new()
         {
-            Plan = setup.Plan,
+            Plan = _planOfRoles,
             LatestPlan = () => _plan,
             Worker = worker,
             Channels = channels,
@@ -326,7 +326,6 @@ internal sealed class JobRunner(JobSetup setup)
             Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
             Replay = setup.Replay,
             Start = setup.Start,
-            HasFormerTensors = _hasFormerTensors,
             Lacks = setup.Lacks,
             Knows = setup.Knows,
             LearnedAsync = setup.LearnedAsync,

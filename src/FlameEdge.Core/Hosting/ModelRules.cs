@@ -1,5 +1,6 @@
 using FlameEdge.Federated.Exchange;
 using FlameEdge.State;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 
@@ -11,21 +12,16 @@ internal static class ModelRules
     // The other keys of the collection are workers, whose names end with a number.
     private const string Key = "model";
 
-    /// <summary>True if the run learns only the tensors that versions up to 3d9c7400 learned. Marks the state of a new run.</summary>
-    public static async Task<bool> HasFormerTensorsAsync(JobSetup setup, CancellationToken cancellationToken)
+    /// <summary>Returns the setup's plan, with <see cref="ModelSpec.HasFormerTensors"/> set. Marks the state of a new run.</summary>
+    public static async Task<JobPlan> ApplyAsync(JobSetup setup, CancellationToken cancellationToken) =>
+        setup.Plan.Job is { Model: { Kind: "onnx" } model } job
+        && (setup.HasFormerTensors ?? await IsUnmarkedAsync(setup.State, cancellationToken))
+            ? new(job with { Model = model with { HasFormerTensors = true } }, setup.Plan.Workers)
+            : setup.Plan;
+
+    private static async Task<bool> IsUnmarkedAsync(IStateStore state, CancellationToken cancellationToken)
     {
-        if (setup.Plan.Job.Model is not { Kind: "onnx" })
-        {
-            return false;
-        }
-
-        if (setup.HasFormerTensors is { } decided)
-        {
-            return decided;
-        }
-
         // Another runner on this state writes its mark before anything else, so the mark is read last.
-        var state = setup.State;
         var hasBegun =
             (await state.ListAsync(JobRunner.Incarnations, cancellationToken)).Count > 0
             || (await state.ListAsync(Checkpoints.Collection, cancellationToken)).Count > 0;
