@@ -39,6 +39,9 @@ public sealed class SoftmaxEngine : IEngine
     /// <summary>Changes what a trainer learned, before it is read: a test may make it hostile. Dataset name and values.</summary>
     public Action<string, float[]>? OnTrained { get; init; }
 
+    /// <summary>Runs when a model is disposed.</summary>
+    public Action? OnDisposed { get; init; }
+
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
         model.Kind == "softmax"
@@ -115,10 +118,7 @@ public sealed class SoftmaxEngine : IEngine
             return new EvaluationResult(data.Count, (double)right / data.Count, loss) { Matrix = ConfusionMatrix.Of(pairs) };
         }
 
-        public void Dispose()
-        {
-            // Nothing native.
-        }
+        public void Dispose() => engine.OnDisposed?.Invoke();
 
         private double Pass(Dataset data, double[]? gradient, out int right, long[]? pairs = null)
         {

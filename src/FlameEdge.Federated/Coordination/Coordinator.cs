@@ -27,12 +27,13 @@ internal sealed class Coordinator(RoleContext context) : IRole
     private readonly Dictionary<string, CoordinationMessage> _measured = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _delays = new(StringComparer.Ordinal);
     private readonly HashSet<string> _delivered = new(StringComparer.Ordinal);
-    private Planner? _planner;
-    private BackgroundSends? _answers;
+    private OpenCoordinator? _open;
     private CoordinatorState? _state;
     private (WorkerId Worker, long Incarnation)? _asker;
     private long _lastReceivedAt;
     private bool _isOver;
+
+    private OpenCoordinator Open => StepOrder.After("initialize", _open);
 
     private RoundSpec Rounds => context.Job.Rounds;
 
@@ -48,9 +49,9 @@ internal sealed class Coordinator(RoleContext context) : IRole
 
     public async ValueTask DisposeAsync()
     {
-        if (_answers is not null)
+        if (_open is not null)
         {
-            await _answers.DisposeAsync();
+            await _open.Answers.DisposeAsync();
         }
 
         await _channels.DisposeAsync();
@@ -58,8 +59,10 @@ internal sealed class Coordinator(RoleContext context) : IRole
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
     {
-        _planner = new Planner(CoordinationSettings.Of(context.Role, _channels.IsAsynchronous));
-        _answers = new BackgroundSends(_channels.Top, context.Time, context.Logger, cancellationToken);
+        _open = new(
+            new Planner(CoordinationSettings.Of(context.Role, _channels.IsAsynchronous)),
+            new BackgroundSends(_channels.Top, context.Time, context.Logger, cancellationToken)
+        );
         if (await context.State.ReadAsync(Collection, Self.Value, cancellationToken) is { } json)
         {
             _state = FederatedJson.Read(json, PlanJson.Default.CoordinatorState);
@@ -83,9 +86,9 @@ internal sealed class Coordinator(RoleContext context) : IRole
         }
 
         // A top aggregator that has moved may ask before this worker sees it. The answer could not be sent then.
-        if (item is PeerJoined { Peer: var peer } && _asker == (peer.Worker, peer.Incarnation))
+        if (item is PeerJoined { Peer: var peer } && _asker == (peer.Worker, peer.Incarnation) && _state is not null)
         {
-            SendPlan(peer.Worker);
+            SendPlan(peer.Worker, _state);
         }
 
         if (item is MessageArrived arrived)
@@ -166,8 +169,8 @@ internal sealed class Coordinator(RoleContext context) : IRole
             }
 
             var before = _state;
-            var next = _planner!.Decide(
-                _planner.Learn(
+            var next = Open.Planner.Decide(
+                Open.Planner.Learn(
                     _state,
                     question.Seconds ?? new Dictionary<string, double?>(StringComparer.Ordinal),
                     _measured,
@@ -190,19 +193,18 @@ internal sealed class Coordinator(RoleContext context) : IRole
         }
 
         var isNew = _delivered.Count == 0;
-        await DeliverAsync(cancellationToken);
+        await DeliverAsync(_state, cancellationToken);
         if (isNew)
         {
             CoordinationEvents.Publish(context, _state, _delays);
         }
 
-        SendPlan(top);
+        SendPlan(top, _state);
         CrashPoint.Reach("plan-answered");
     }
 
-    private void SendPlan(WorkerId top)
+    private void SendPlan(WorkerId top, CoordinatorState current)
     {
-        var current = _state!; // The first question has made a plan.
         var answer = new CoordinationMessage
         {
             Step = CoordinationMessage.Plan,
@@ -211,26 +213,25 @@ internal sealed class Coordinator(RoleContext context) : IRole
             Number = current.Plan,
             Members = [.. current.Assignment.Keys],
         }.ToMessage();
-        _answers!.Send(top, () => answer, () => ReferenceEquals(_state, current) && _channels.Top.Peers.Any(peer => peer.Worker == top));
+        Open.Answers.Send(top, () => answer, () => ReferenceEquals(_state, current) && _channels.Top.Peers.Any(peer => peer.Worker == top));
     }
 
     // Each middle aggregator gets its part of the plan before the top aggregator acts on it. A crash of the coordinator then blocks no
     // worker. The delivery also measures the round-trip delay.
-    private Task DeliverAsync(CancellationToken cancellationToken) =>
+    private Task DeliverAsync(CoordinatorState plan, CancellationToken cancellationToken) =>
         Task.WhenAll(
-            _state!
-                .Assignment.Keys.Where(name => !_delivered.Contains(name))
+            plan.Assignment.Keys.Where(name => !_delivered.Contains(name))
                 .ToList()
-                .Select(name => DeliverAsync(new WorkerId(name), cancellationToken))
+                .Select(name => DeliverAsync(new WorkerId(name), plan, cancellationToken))
         );
 
-    private async Task DeliverAsync(WorkerId aggregator, CancellationToken cancellationToken)
+    private async Task DeliverAsync(WorkerId aggregator, CoordinatorState plan, CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(s_delivery, context.Time, cancellationToken);
         var start = context.Time.GetTimestamp();
         try
         {
-            await _channels.Middle.SendAsync(aggregator, PartOf(aggregator), deadline.Token);
+            await _channels.Middle.SendAsync(aggregator, PartOf(aggregator, plan), deadline.Token);
             lock (_delivered)
             {
                 _delivered.Add(aggregator.Value);
@@ -253,18 +254,18 @@ internal sealed class Coordinator(RoleContext context) : IRole
             && _state.Assignment.ContainsKey(aggregator.Value)
         )
         {
-            await DeliverAsync(aggregator, cancellationToken);
+            await DeliverAsync(aggregator, _state, cancellationToken);
         }
     }
 
-    private Message PartOf(WorkerId aggregator) =>
+    private static Message PartOf(WorkerId aggregator, CoordinatorState plan) =>
         new CoordinationMessage
         {
             Step = CoordinationMessage.Plan,
-            Run = _state!.Run,
-            Round = _state.Round,
-            Number = _state.Plan,
-            Members = _state.Assignment[aggregator.Value],
+            Run = plan.Run,
+            Round = plan.Round,
+            Number = plan.Plan,
+            Members = plan.Assignment[aggregator.Value],
         }.ToMessage();
 
     private Task LeaveAsync(CancellationToken cancellationToken) =>
@@ -275,4 +276,6 @@ internal sealed class Coordinator(RoleContext context) : IRole
             cause => context.Observer.Say(Self, $"could not notify the other workers that it leaves: {cause}"),
             cancellationToken
         );
+
+    private sealed record OpenCoordinator(Planner Planner, BackgroundSends Answers);
 }

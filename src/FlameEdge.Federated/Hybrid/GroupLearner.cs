@@ -60,6 +60,9 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     /// <summary>The weight of this member's change.</summary>
     public long Samples => _training.Samples;
 
+    // The ring trains and sums only if CanTrain was true.
+    private GroupMemberState State => _state ?? throw new InvalidOperationException("the group has received no model yet");
+
     /// <summary>Loads the training data and this member's last stored state of the group.</summary>
     /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
     public static async Task<GroupLearner> OpenAsync(RoleContext context, IChannel upper, CancellationToken cancellationToken)
@@ -71,8 +74,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
     /// <inheritdoc/>
     public Task<RingChange> TrainAsync(CancellationToken cancellationToken) =>
-        // This is called only if CanTrain is true, so the state is not null.
-        _training.TrainAsync(_values, _state!.Round, cancellationToken);
+        _training.TrainAsync(_values, State.Round, cancellationToken);
 
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot() => _state is null ? default : GroupSnapshot.Write(_state, _values);
@@ -122,7 +124,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     /// <inheritdoc/>
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
-        var terms = _state!.Terms; // The changes in the sum were trained from the state's model, so the state is not null.
+        var terms = State.Terms;
         var head = new UpdateHead
         {
             Run = terms.Run,
@@ -142,7 +144,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     public async Task FollowAsync(RingOutcome outcome, string hash, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
     {
         var part = FederatedJson.Read(body.ToArray(), HybridJson.Default.GroupPart);
-        var terms = _state!.Terms; // The changes in the sum were trained from the state's model, so the state is not null.
+        var terms = State.Terms;
         if (
             hash != outcome.Attempt.Hash()
             || part.Head.Run != terms.Run
@@ -152,7 +154,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         )
         {
             throw new PayloadException(
-                $"{outcome.Attempt.Coordinator} and {_context.Worker.Id} computed different updates in round {_state.Round}"
+                $"{outcome.Attempt.Coordinator} and {_context.Worker.Id} computed different updates in round {State.Round}"
             );
         }
 
@@ -211,12 +213,12 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
     private Task DoneAsync(RingOutcome outcome, GroupPart part, CancellationToken cancellationToken) =>
         SetStateAsync(
-            _state! with
+            State with
             {
                 Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() },
                 Part = part.Head,
                 Report = part.Report,
-            }, // A sum was made, so the state is not null.
+            },
             new ParameterSet(_training.Layout, outcome.Attempt.Mean.ToArray()),
             cancellationToken
         );

@@ -13,25 +13,25 @@ namespace FlameEdge.Federated.Hybrid;
 /// <seealso href="https://arxiv.org/abs/2305.05118">Daga et al. 2023, hybrid federated learning</seealso>
 internal sealed class HybridTrainer(RoleContext context) : IRole
 {
-    private GroupLearner? _learner;
-    private RingCircle? _circle;
+    private OpenGroup? _open;
+
+    private OpenGroup Open => StepOrder.After("initialize", _open);
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
-        >> Loop.Until(() => _learner?.End is not null || _circle?.End is not null, new Tasklet("step", token => _circle!.MoveAsync(token)))
+        >> new Tasklet("join", token => Open.Circle.JoinAsync(Open.Learner.Samples, token))
+        >> Loop.Until(
+            () => Open.Learner.End is not null || Open.Circle.End is not null,
+            new Tasklet("step", token => Open.Circle.MoveAsync(token))
+        )
         >> new Tasklet("finish", FinishAsync);
 
     public async ValueTask DisposeAsync()
     {
-        if (_circle is not null)
+        if (_open is var (learner, circle))
         {
-            await _circle.DisposeAsync();
-        }
-
-        if (_learner is not null)
-        {
-            await _learner.DisposeAsync();
+            await circle.DisposeAsync();
+            await learner.DisposeAsync();
         }
     }
 
@@ -44,19 +44,30 @@ internal sealed class HybridTrainer(RoleContext context) : IRole
             );
         }
 
-        _learner = await GroupLearner.OpenAsync(context, context.ChannelOf(FunctionTags.Fetch), cancellationToken);
-        _circle = new RingCircle(context, context.ChannelOf(FunctionTags.RingAllReduce), _learner, cancellationToken);
+        var learner = await GroupLearner.OpenAsync(context, context.ChannelOf(FunctionTags.Fetch), cancellationToken);
+        try
+        {
+            _open = new(learner, new RingCircle(context, context.ChannelOf(FunctionTags.RingAllReduce), learner, cancellationToken));
+        }
+        catch
+        {
+            await learner.DisposeAsync();
+            throw;
+        }
     }
 
     // The member that received the end from the aggregator sends it to the group.
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("group-ended");
-        var end = _learner!.End;
-        var result = _learner.CopyResult();
-        await _circle!.LeaveAsync(end, result, cancellationToken);
-        await _learner.LeaveAsync(cancellationToken);
-        await _circle.StopTrainingAsync();
-        await _learner.FinishLoopAsync(_circle.End, result.IsEmpty ? _circle.Result : result, cancellationToken);
+        var (learner, circle) = Open;
+        var end = learner.End;
+        var result = learner.CopyResult();
+        await circle.LeaveAsync(end, result, cancellationToken);
+        await learner.LeaveAsync(cancellationToken);
+        await circle.StopTrainingAsync();
+        await learner.FinishLoopAsync(circle.End, result.IsEmpty ? circle.Result : result, cancellationToken);
     }
+
+    private sealed record OpenGroup(GroupLearner Learner, RingCircle Circle);
 }

@@ -12,23 +12,23 @@ namespace FlameEdge.Federated.Ring;
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
 internal sealed class RingTrainer(RoleContext context) : IRole
 {
-    private RingLearner? _learner;
-    private RingCircle? _circle;
+    private OpenRing? _open;
+
+    private OpenRing Open => StepOrder.After("initialize", _open);
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
-        >> Loop.Until(() => _learner?.CanTrain == false || _circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
+        >> new Tasklet("join", token => Open.Circle.JoinAsync(Open.Learner.Samples, token))
+        >> Loop.Until(() => !Open.Learner.CanTrain || Open.Circle.End is not null, new Tasklet("round", token => RoundAsync(token)))
         >> new Tasklet("finish", FinishAsync);
 
     public async ValueTask DisposeAsync()
     {
-        if (_circle is not null)
+        if (_open is var (learner, circle))
         {
-            await _circle.DisposeAsync();
+            await circle.DisposeAsync();
+            learner.Dispose();
         }
-
-        _learner?.Dispose();
     }
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
@@ -41,20 +41,28 @@ internal sealed class RingTrainer(RoleContext context) : IRole
         }
 
         var channel = context.ChannelOf(FunctionTags.RingAllReduce);
-        _learner = await RingLearner.OpenAsync(context, channel, cancellationToken);
-        _circle = new RingCircle(context, channel, _learner, cancellationToken);
+        var learner = await RingLearner.OpenAsync(context, channel, cancellationToken);
+        try
+        {
+            _open = new(learner, new RingCircle(context, channel, learner, cancellationToken));
+        }
+        catch
+        {
+            learner.Dispose();
+            throw;
+        }
     }
 
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
-        var learner = _learner!; // The first step has opened the learner and the circle.
-        await _circle!.FinishAsync(() => learner.ReportEnd(learner.Failure), cancellationToken);
+        var (learner, circle) = Open;
+        await circle.FinishAsync(() => learner.ReportEnd(learner.Failure), cancellationToken);
         if (learner.Failure is { } failure)
         {
             throw new JobFailedException(failure);
         }
 
-        if (_circle.End?.State != "failed")
+        if (circle.End?.State != "failed")
         {
             await learner.FinishLoopAsync(cancellationToken);
         }
@@ -64,12 +72,14 @@ internal sealed class RingTrainer(RoleContext context) : IRole
     {
         try
         {
-            await _circle!.MoveAsync(cancellationToken);
+            await Open.Circle.MoveAsync(cancellationToken);
         }
-        catch (FlameEdgeException error) when (error is JobFailedException or UserCodeException && _circle!.IsCoordinator)
+        catch (FlameEdgeException error) when (error is JobFailedException or UserCodeException && Open.Circle.IsCoordinator)
         {
-            _learner!.ReportEnd(error.Message);
+            Open.Learner.ReportEnd(error.Message);
             throw;
         }
     }
+
+    private sealed record OpenRing(RingLearner Learner, RingCircle Circle);
 }
