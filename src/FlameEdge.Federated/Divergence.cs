@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Methods;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
@@ -36,20 +37,19 @@ internal static class Divergence
     public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows)
     {
         var isLost = HasNoFiniteLoss(last)
-            ? context.Job.Model is not { ScoresItself: true } || last.NonFiniteRows > 0
+            ? context.Job.Method.Scoring != ScoringMode.ByUserCode || last.NonFiniteRows > 0
             : ShowsLearning(context.Job, last) && IsUseless(last, rows);
         return isLost ? Of(context, last, rows) : null;
     }
 
     /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
     public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
-        context.Job.Model is { IsSolved: true } ? (HasNoFiniteLoss(last) ? SolvedWithoutLoss : null)
-        : context.Job.Model is not { HasOwnLoop: true } ? OfEngine(context, last, rows)
-        : HasNoFiniteLoss(last) && last.NonFiniteRows > 0
-            ? $"the model of round {last.Round} has no finite loss; check the loop's function that evaluates, or lower its learning rate"
-        : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)
-            ? "learning diverged: the loop's changes are not finite, or beyond rounds.largestValue; lower its learning rate"
-        : null;
+        context.Job.Method switch
+        {
+            SolvedLayer => HasNoFiniteLoss(last) ? SolvedWithoutLoss : null,
+            OwnLoop => OfLoop(last),
+            GradientDescent or BoostedTrees or Methods.OnlyScoring => OfEngine(context, last, rows),
+        };
 
     /// <summary>Describes the divergence and its remedy. Returns null if the round is sound, or failed for other reasons.</summary>
     /// <param name="round">The last round.</param>
@@ -78,6 +78,13 @@ internal static class Divergence
     // An autoencoder need not come near the mean of rows that differ only by noise.
     private static bool ShowsLearning(JobSpec job, RoundResult last) =>
         last.Round > 0 && job is { Privacy: null, Training.Predicts: not PredictionKind.Input } && ModelDoubts.IsJudged(job);
+
+    private static string? OfLoop(RoundResult last) =>
+        HasNoFiniteLoss(last) && last.NonFiniteRows > 0
+            ? $"the model of round {last.Round} has no finite loss; check the loop's function that evaluates, or lower its learning rate"
+        : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)
+            ? "learning diverged: the loop's changes are not finite, or beyond rounds.largestValue; lower its learning rate"
+        : null;
 
     // The size of an own loss cannot be compared with that of guessing. It may also be the reason for values that are not finite.
     private static string? OfEngine(RoleContext context, RoundResult last, Dataset? rows)

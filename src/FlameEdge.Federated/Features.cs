@@ -15,6 +15,7 @@ using FlameEdge.Federated.Selection;
 using FlameEdge.Federated.Solving;
 using FlameEdge.Federated.Training;
 using FlameEdge.Federated.Trees;
+using FlameEdge.Methods;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
@@ -36,7 +37,12 @@ internal static class Features
     /// <summary>Opens a model that needs no engine; null for all others.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built for such samples.</exception>
     public static ITrainer? OpenWithoutEngine(ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
-        model.IsOnlyWeights ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
+        model.Method switch
+        {
+            OwnLoop => OwnModel.Open(model),
+            BoostedTrees => TreePart.Open(model, shape, outputs, training),
+            GradientDescent or SolvedLayer or Methods.OnlyScoring => null,
+        };
 
     /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer, DataDescription? description = null) =>

@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Methods;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -196,7 +197,8 @@ internal abstract class TierAggregator : IRole
 
         // Good parts have no score before their last round, and the aggregator above asks only those workers that it has heard from.
         var sum = await _scores.GatherAsync(asked.Head.Run, asked.Round, isOver);
-        if ((sum ?? (_context.Job.Model is { IsSolved: true } && _scores.HasSenders ? HeldScore.None(asked.Head.Run) : null)) is { } score)
+        var scoresLater = _context.Job.Method.Scoring == ScoringMode.AtTheEnd && _scores.HasSenders;
+        if ((sum ?? (scoresLater ? HeldScore.None(asked.Head.Run) : null)) is { } score)
         {
             await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
         }

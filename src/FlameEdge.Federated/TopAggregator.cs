@@ -7,6 +7,7 @@ using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Privacy;
 using FlameEdge.Federated.Stopping;
+using FlameEdge.Methods;
 using FlameEdge.Models;
 using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
@@ -29,9 +30,6 @@ internal abstract class TopAggregator : IRole
 {
     // Only the last model's score is left, so workers should not wait long for it.
     private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);
-
-    // A solved model runs its network on the held-out rows, which are usually a quarter of those that a round has.
-    private const int RoundPerScore = 4;
     private readonly Checkpoints _checkpoints;
     private readonly RoundHistory _rounds;
     private readonly RoleContext _context;
@@ -85,17 +83,14 @@ internal abstract class TopAggregator : IRole
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
 
-    private bool HasLoops => _context.Job.Model is { HasOwnLoop: true };
+    private LearningMethod Method => _context.Job.Method;
 
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
     // A job whose model never changed has failed, however few rounds it has.
     private bool HasFailed => IsGivenUp || _rounds.HasOnlyFailedRounds || LacksSums;
 
-    private bool IsSolved => _context.Job.Model is { IsSolved: true };
-
-    // Each round of a solved model gives another part of it.
-    private bool LacksSums => IsSolved && _rounds.Completed < _rounds.Count;
+    private bool LacksSums => Method.NeedsEveryRound && _rounds.Completed < _rounds.Count;
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
@@ -248,7 +243,7 @@ internal abstract class TopAggregator : IRole
         _stop.Begin(hasRows: _evaluation is not null, getsScores: _scores is not null);
 
         // If no stored round had a quorum, the stored model is still the one that the run began with.
-        _model = stored is null || IsSolved ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
+        _model = stored is null || Method.NeedsEveryRound ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
         _modelHash = _model.ContentHash();
         var continues = stored is null ? _context is { Start: not null, StartDoubts: [] } : stored.Checkpoint.Start is not null;
         await _start.BeginAsync(continues, _trainer, _model.Memory, _evaluation, cancellationToken);
@@ -259,9 +254,9 @@ internal abstract class TopAggregator : IRole
         rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
     // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
-    // privacy, whose spent budget stays spent. A solved model needs every round.
+    // privacy, whose spent budget stays spent.
     private bool MustBeginAnew(List<RoundResult> former) =>
-        IsSolved
+        Method.NeedsEveryRound
             ? former.Exists(static round => round.Outcome == RoundOutcome.NoQuorum)
             : _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
 
@@ -270,7 +265,7 @@ internal abstract class TopAggregator : IRole
         await _channel!.JoinAsync(new PeerCard(0), cancellationToken);
 
         // A run that is resumed after its last round has started its loops again, and they need the result.
-        if (!IsOver || (HasLoops && _context.HasAllData))
+        if (!IsOver || (Method.RunsUserCode && _context.HasAllData))
         {
             await WaitForCohortAsync(cancellationToken);
         }
@@ -453,11 +448,7 @@ internal abstract class TopAggregator : IRole
 
         var outgoing = _writer!.Next(_model!, _modelHash);
         var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
-        // A user's loop may need as long for a score as for a round.
-        var needed =
-            HasLoops ? Rounds.Deadline
-            : IsSolved ? Rounds.Deadline / RoundPerScore
-            : TimeSpan.Zero;
+        var needed = Method.TimeToScore(Rounds.Deadline);
         var wait = needed > s_lastScore ? needed : s_lastScore;
         if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
         {
@@ -606,7 +597,7 @@ internal abstract class TopAggregator : IRole
         };
         _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
-        var result = HasLoops && !hasFailed ? ModelWriter.Encode(UpdateCodec.Plain, end) : default;
+        var result = Method.RunsUserCode && !hasFailed ? ModelWriter.Encode(UpdateCodec.Plain, end) : default;
         await BroadcastEndAsync(new EndHead(_run, state, reason), result, cancellationToken);
         if (hasFailed)
         {

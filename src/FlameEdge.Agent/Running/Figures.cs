@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Methods;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -35,8 +36,8 @@ internal static class Figures
 
     /// <summary>Formats the score of a round's model. Of an own loop, only the numbers that it gives are named.</summary>
     public static string Score(JobSpec job, RoundResult? round) =>
-        job.Model is { IsSolved: true } && round?.EvaluationRows is null ? "no score"
-        : job.Model is not { ScoresItself: true } ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
+        job.Method.Scoring == ScoringMode.AtTheEnd && round?.EvaluationRows is null ? "no score"
+        : job.Method.Scoring != ScoringMode.ByUserCode ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
         : round is { EvaluationRows: not null } ? OfLoop(round.Accuracy, round.Loss, round.Metrics, round.EvaluationRows)
         : "no score";
 

@@ -1,3 +1,4 @@
+using FlameEdge.Methods;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -74,9 +75,9 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
 
     // The score of an own loop arrives with the next round, so its round first shows the loss in training.
     private string ScoreOf(RoundResult round) =>
-        plan.Job.Model is { IsSolved: true } && round.EvaluationRows is null ? "solved from sums"
+        plan.Job.Method is SolvedLayer && round.EvaluationRows is null ? "solved from sums"
         : plan.Job.Rounds.WithHeldOut > 0 && round.EvaluationRows is null ? $"training loss {Figures.Score(round.TrainingLoss)}"
-        : plan.Job.Model is not { ScoresItself: true } ? $"{Figures.Score(plan.Job, round)}  loss {Figures.Score(round.Loss)}"
+        : plan.Job.Method.Scoring != ScoringMode.ByUserCode ? $"{Figures.Score(plan.Job, round)}  loss {Figures.Score(round.Loss)}"
         : round.EvaluationRows is null ? $"training loss {OwnMetrics.TextOf(round.TrainingLoss)}"
         : Figures.Score(plan.Job, round);
 

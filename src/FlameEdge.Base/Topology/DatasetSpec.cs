@@ -57,8 +57,8 @@ public sealed record DatasetSpec
     /// <summary>True if the job's model is a built-in one that takes pictures with their channels first.</summary>
     internal bool TakesPlanes { get; init; }
 
-    /// <summary>True if the job's last layer is solved from sums, so that it reads each row once.</summary>
-    internal bool IsSolved { get; init; }
+    /// <summary>True if the job's learning method reads each row once.</summary>
+    internal bool IsReadOnce { get; init; }
 
     /// <summary>True if a missing value without a mean stays NaN. A file that is only scored may have its own rule for it.</summary>
     internal bool KeepsGaps { get; init; }
@@ -155,7 +155,7 @@ public sealed record DatasetSpec
             ModelInputs = asked.ModelInputs,
             ModelSample = asked.ModelSample,
             TakesPlanes = asked.TakesPlanes,
-            IsSolved = asked.IsSolved,
+            IsReadOnce = asked.IsReadOnce,
             KeepsGaps = asked.KeepsGaps,
         };
 

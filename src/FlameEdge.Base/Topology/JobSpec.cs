@@ -1,4 +1,5 @@
 using FlameEdge.Files;
+using FlameEdge.Methods;
 
 namespace FlameEdge.Topology;
 
@@ -71,6 +72,9 @@ public sealed record JobSpec
     /// <summary>True if the model names a rare class at a lower probability than the others.</summary>
     internal bool FavorsRare { get; init; } = true;
 
+    /// <summary>How the model learns. A job without a model has the answers of gradient descent.</summary>
+    internal LearningMethod Method => Model?.Method ?? new GradientDescent();
+
     /// <summary>The custom kinds that a role's program must provide.</summary>
     internal IEnumerable<OwnKind> OwnKindsOf(RoleSpec role)
     {
@@ -88,7 +92,7 @@ public sealed record JobSpec
                 .Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name)
                 .SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
             .. read.Select(id => Datasets.GetValueOrDefault(id)?.Source?.Own),
-            role.IsDataConsumer && Model is { HasOwnLoop: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
+            role.IsDataConsumer && Model is { Method.RunsUserCode: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
             OwnLosses.Of(this, role) is { } loss ? OwnKind.OfLoss(loss) : null,
         ];
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
@@ -130,6 +134,14 @@ public sealed record ModelSpec
 
     /// <summary>Levels of each boosted tree, from 2 to 8; null for the default.</summary>
     public int? Depth { get; init; }
+
+    /// <summary>How the model learns. It is computed on each call, because programs change models with <c>with</c>.</summary>
+    internal LearningMethod Method =>
+        IsOnlyScored ? new OnlyScoring()
+        : IsTrees ? new BoostedTrees(Trees ?? TreeSettings.UsualTrees, Depth ?? TreeSettings.UsualDepth)
+        : HasOwnLoop ? new OwnLoop(Trainer, Settings)
+        : IsSolved ? new SolvedLayer()
+        : new GradientDescent();
 
     /// <summary>True for boosted trees.</summary>
     internal bool IsTrees => Kind == TreesKind;
@@ -209,23 +221,14 @@ public sealed record ModelSpec
     /// <summary>True if the user's own loop trains the model, in place of an engine.</summary>
     internal bool HasOwnLoop => Kind == OwnKind;
 
-    /// <summary>True if the user's code reads the datasets, so the job knows neither their columns nor their classes.</summary>
-    internal bool ReadsOwnRows => HasOwnLoop;
-
-    /// <summary>True if the user's code chooses the rows and the numbers of each score. The aggregator then scores nothing.</summary>
-    internal bool ScoresItself => HasOwnLoop;
-
     /// <summary>True if the job knows only the tensors of the file in <see cref="Path"/>, and not what they compute.</summary>
-    internal bool IsOnlyWeights => HasOwnLoop;
+    internal bool IsOnlyWeights => Method.RunsUserCode;
 
     /// <summary>True if no program can predict from the job's result alone.</summary>
-    internal bool HasNoPredictor => HasOwnLoop;
-
-    /// <summary>True if the trainers still work after the aggregator's end, because the user's code saves the result.</summary>
-    internal bool NeedsTimeToSave => HasOwnLoop;
+    internal bool HasNoPredictor => Method.RunsUserCode;
 
     /// <summary>True if all first values come from the file in <see cref="Path"/>, so that their score means something.</summary>
-    internal bool StartsFromFile => HasOwnLoop || (Path is not null && !RenewsLastLayer);
+    internal bool StartsFromFile => IsOnlyWeights || (Path is not null && !RenewsLastLayer);
 
     /// <summary>True if only a program that adds the <see cref="Module"/> can compute the model.</summary>
     internal bool NeedsModule => Kind == "torch";

@@ -116,11 +116,6 @@ internal static class JobFingerprint
 
     private static void AddKindOfModel(JobSpec job, Action<string> add)
     {
-        if (job.Model is { IsOnlyScored: true })
-        {
-            add("onlyScored");
-        }
-
         if (job.Model is { NewLastLayer: true })
         {
             add("newLastLayer");
@@ -131,14 +126,9 @@ internal static class JobFingerprint
             add($"lastLayer={lastLayer}");
         }
 
-        if (job.Model is { HasOwnLoop: true } own)
+        if (job.Method.Fingerprint is { } method)
         {
-            add($"trainer={own.Trainer}|settings={own.Settings}");
-        }
-
-        if (job.Model is { IsTrees: true } trees)
-        {
-            add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
+            add(method);
         }
     }
 

@@ -113,7 +113,7 @@ internal sealed class JobNotices : IJobObserver, IAsyncDisposable
         }
 
         var reason = RetainedForm.Cut(end.Reason, LongestReason);
-        var round = _plan.Job.Model is { IsOnlyScored: true } ? 0 : end.Rounds.Count;
+        var round = _plan.Job.Method.Learns ? end.Rounds.Count : 0;
         var bare = new StateNotice(end.State, round, _plan.Job.Rounds.Count, end.Run, reason)
         {
             Worker = worker.Value,

@@ -20,16 +20,16 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
         {
             ModelSample = sample,
             TakesPlanes = model is { TakesPlanes: true },
-            IsSolved = model is { IsSolved: true },
+            IsReadOnce = model is { Method.ReadsRowsOnce: true },
         };
 
     /// <summary>The setup's datasets, for its model; null if it has none, or if a user's own loop reads them.</summary>
     public static IDescribedDatasets? Of(JobSetup setup) =>
-        setup is { Datasets: { } datasets, Plan.Job.Model: not { ReadsOwnRows: true } }
+        setup is { Datasets: { } datasets, Plan.Job.Method.RunsUserCode: false }
             ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model)
             {
                 KeepsGaps = new(() =>
-                    setup.Plan.Job.Model is { IsOnlyScored: true } file
+                    setup.Plan.Job.Model is { Method.Learns: false } file
                     && setup.Engines.OfType<IModelInputs>().Any(engine => engine.KnowsGaps(file))
                 ),
             }
@@ -45,5 +45,5 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
-        datasets.CompleteAsync(dataset with { IsSolved = model is { IsSolved: true } }, description, cancellationToken);
+        datasets.CompleteAsync(dataset with { IsReadOnce = model is { Method.ReadsRowsOnce: true } }, description, cancellationToken);
 }

@@ -35,7 +35,7 @@ internal sealed class WorkerLoops(JobSetup setup) : IAsyncDisposable
     public async Task StartAsync(IEnumerable<WorkerPlan> workers, CancellationToken cancellationToken)
     {
         var learners = workers.Where(static worker => worker.Dataset is not null).ToList();
-        if (setup.Plan.Job.Model is not { HasOwnLoop: true } model || learners.Count == 0)
+        if (setup.Plan.Job.Model is not { Method.RunsUserCode: true } model || learners.Count == 0)
         {
             return;
         }

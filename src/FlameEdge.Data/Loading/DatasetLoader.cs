@@ -272,7 +272,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         source with
         {
             Rules = dataset.Rules.ForTables,
-            MaxPixelBytes = dataset.IsSolved ? 0 : source.MaxPixelBytes,
+            MaxPixelBytes = dataset.IsReadOnce ? 0 : source.MaxPixelBytes,
         };
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)

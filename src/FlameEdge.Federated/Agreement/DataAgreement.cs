@@ -261,7 +261,7 @@ internal sealed partial class DataAgreement(
             && (
                 !IsOpen(report)
                 || Job.Training.PredictsNumbers
-                || Job.Model is { IsTrees: true }
+                || Job.Method.NeedsDescription
                 || (IsSecret && await FollowsFileAsync(cancellationToken))
             )
         )

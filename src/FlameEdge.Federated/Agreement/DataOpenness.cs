@@ -51,7 +51,7 @@ internal static class DataOpenness
     // Without evaluation data, the aggregator learns the model's shape from the trainers' reports. A job that only scores
     // always needs them, because its predictor names the columns and classes.
     private static bool LacksShape(JobSpec job) =>
-        job.Model is { IsOnlyScored: true }
+        !job.Method.Learns
         || (
             job.Evaluation is null
             && !job.Graph.Roles.Any(role => role.Program == Programs.Site)

@@ -19,7 +19,7 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     );
 
     private readonly Lazy<OutputNames?> _outputs = new(() =>
-        job.Model is { IsOnlyScored: true } model ? engines.OfType<IModelInputs>().FirstOrDefault()?.OutputsOf(model) : null
+        job.Model is { Method.Learns: false } model ? engines.OfType<IModelInputs>().FirstOrDefault()?.OutputsOf(model) : null
     );
 
     /// <summary>True if the job starts from a model file that describes its rows, or only scores one that lists its classes.</summary>
@@ -28,9 +28,9 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     /// <summary>False if the job's file settles the data. Its workers then send no counts, whether they share a process or not.</summary>
     public bool SharesCounts { get; init; } = true;
 
-    // Canoe sites and solved layers treat all classes as equally likely, and own code may. A secret job's model shows no counts.
+    // Canoe sites treat all classes as equally likely, and an own loss may. A secret job's model shows no counts.
     private bool FavorsRare =>
-        job is { FavorsRare: true, Model: { IsSolved: false, HasOwnLoop: false } }
+        job is { FavorsRare: true, Model.Method.LearnsClassPriors: true }
         && SharesCounts
         && job.Training.OwnLoss is null
         && !HeldScores.IsSecret(job)

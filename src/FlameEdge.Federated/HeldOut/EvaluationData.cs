@@ -1,3 +1,4 @@
+using FlameEdge.Methods;
 using FlameEdge.Models;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -26,7 +27,7 @@ internal static class EvaluationData
     /// <summary>Loads the rows; null if this process has too few. The top worker also reports any warning about the scores.</summary>
     public static async Task<Dataset?> LoadAsync(RoleContext context, CancellationToken cancellationToken)
     {
-        if (context.Job.Model is { ScoresItself: true })
+        if (context.Job.Method.Scoring == ScoringMode.ByUserCode)
         {
             return null;
         }

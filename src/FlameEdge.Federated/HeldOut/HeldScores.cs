@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Methods;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -26,7 +27,9 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     /// Creates the part for an aggregator whose trainers score the model, with held-out rows or with their own loops; else null.
     /// </summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
-        !IsSecret(context.Job) && (context.Job.Model is { ScoresItself: true } || AreHeldElsewhere(context)) ? new(context, channel) : null;
+        !IsSecret(context.Job) && (context.Job.Method.Scoring == ScoringMode.ByUserCode || AreHeldElsewhere(context))
+            ? new(context, channel)
+            : null;
 
     /// <summary>True if a worker below has shown that it scores models.</summary>
     public bool HasSenders
@@ -194,12 +197,12 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     // A trainer that has stored its update does not score that model again, so only the second round after a restart shows all senders.
     // A solved model has no later round. A loop may take a whole round's deadline, which is too long to wait for one that has ended.
     private bool MayLackSenders(int round) =>
-        context.Job.Model is { IsSolved: true }
-        || (context.Job.Model is not { ScoresItself: true } && Volatile.Read(ref _gathered) < Math.Min(2, round - 1));
+        context.Job.Method.Scoring == ScoringMode.AtTheEnd
+        || (context.Job.Method.Scoring != ScoringMode.ByUserCode && Volatile.Read(ref _gathered) < Math.Min(2, round - 1));
 
     private bool MayHoldRows(WorkerPlan worker) =>
         worker.Dataset is not { } id
-        || context.Job.Model is { ScoresItself: true }
+        || context.Job.Method.Scoring == ScoringMode.ByUserCode
         || context.Job.Datasets.GetValueOrDefault(id) is not { HoldOut: 0 };
 
     private static bool AreHeldElsewhere(RoleContext context) =>

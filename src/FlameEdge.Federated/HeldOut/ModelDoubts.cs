@@ -1,3 +1,4 @@
+using FlameEdge.Methods;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
@@ -31,7 +32,7 @@ internal static class ModelDoubts
         [.. DataDoubts.OfStart(context), .. OfLoss(context.Job, last, start), .. OfChange(context.Job, last), .. OfLast(context, last)];
 
     private static string[] OfLoss(JobSpec job, RoundResult? last, StartScore? start) =>
-        last is not null && IsJudged(job) && WorseEnd.Of(start, last, job.Model is { IsSolved: true }) is { } doubt ? [doubt] : [];
+        last is not null && IsJudged(job) && WorseEnd.Of(start, last, job.Method is SolvedLayer) is { } doubt ? [doubt] : [];
 
     private static IReadOnlyList<string> OfLast(RoleContext context, RoundResult? last)
     {
@@ -41,10 +42,10 @@ internal static class ModelDoubts
         }
 
         // An own loop chooses the rows that it scores.
-        var ofPlan = context.Job.Model is { ScoresItself: true } ? null : EvaluationData.Doubt(context.Plan);
+        var ofPlan = context.Job.Method.Scoring == ScoringMode.ByUserCode ? null : EvaluationData.Doubt(context.Plan);
 
         // These doubts are about the learned rows, and a job that only scores has none.
-        var ofData = context.Job.Model is { IsOnlyScored: true } ? [] : DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
+        var ofData = context.Job.Method.Learns ? DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix) : [];
         if (last is { Accuracy: null, Numbers: null, EvaluationRows: null })
         {
             return [ofPlan ?? WhyNoScore(context), .. ofData];
@@ -60,7 +61,7 @@ internal static class ModelDoubts
     }
 
     private static string WhyNoScore(RoleContext context) =>
-        context.Job.Model is { ScoresItself: true } ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
+        context.Job.Method.Scoring == ScoringMode.ByUserCode ? (HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores)
         : HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices
         : !context.HasAllData && IsAboveRings(context) ? NoneInRings
         : NoneArrived;
@@ -71,7 +72,7 @@ internal static class ModelDoubts
 
     // An early stop that chooses the round before the last also gives equal hashes. An engine always trains the model that it gets.
     private static string[] OfChange(JobSpec job, RoundResult? last) =>
-        job.Model is { HasOwnLoop: true }
+        job.Method.RunsUserCode
         && last is { Outcome: RoundOutcome.Completed }
         && last.Model == last.Base
         && last.BestRound != last.Round - 1
@@ -81,7 +82,7 @@ internal static class ModelDoubts
     // Only the loop of a ring's first member scores.
     private static string? OfRings(RoleContext context)
     {
-        if (context.Job.Model is not { ScoresItself: true })
+        if (context.Job.Method.Scoring != ScoringMode.ByUserCode)
         {
             return null;
         }

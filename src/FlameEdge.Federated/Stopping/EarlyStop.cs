@@ -55,9 +55,6 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
 
     private int LatestSearch => context.Job.Rounds.Count - LastRounds.CountOf(context.Job.Rounds);
 
-    // The outputs of trees change only when the first tree has all its levels.
-    private int IdleRounds => context.Job.Model is { IsTrees: true } model ? model.Depth ?? TreeSettings.UsualDepth : 0;
-
     /// <summary>Starts the search in a new run, or reports why it cannot work.</summary>
     /// <param name="hasRows">True if the aggregator scores each model itself.</param>
     /// <param name="getsScores">True if the trainers send scores.</param>
@@ -115,7 +112,12 @@ internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, Ro
     /// <param name="isStored">True if the round's checkpoint is stored already.</param>
     public void Judge(bool isStored)
     {
-        if (_state is null || HasWaited || rounds.Completed <= IdleRounds || rounds[^1] is not { Outcome: RoundOutcome.Completed } round)
+        if (
+            _state is null
+            || HasWaited
+            || rounds.Completed <= context.Job.Method.WarmUpRounds
+            || rounds[^1] is not { Outcome: RoundOutcome.Completed } round
+        )
         {
             return;
         }

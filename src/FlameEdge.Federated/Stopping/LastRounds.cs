@@ -1,3 +1,4 @@
+using FlameEdge.Methods;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -23,7 +24,7 @@ internal sealed record LastRounds(int? First = null, int? Last = null)
 
     /// <summary>Why a job cannot have such rounds; null if it can.</summary>
     public static string? Obstacle(JobSpec job) =>
-        job.Model is not { IsTrees: true } ? "only trees can use it"
+        job.Method is not BoostedTrees ? "only trees can use it"
         : job.Evaluation is not null || job.Datasets.Values.All(static dataset => dataset.HoldOut == 0)
             ? "it needs a holdOut, and no 'evaluation'"
         : job.Datasets.Values.Any(static dataset => dataset.HoldOut > LargestHoldOut) ? "it needs a holdOut of at most 50%"

@@ -64,7 +64,7 @@ internal sealed class LocalModel : IDisposable
                 $"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'"
             );
         if (
-            !model.HasOwnLoop
+            !model.Method.RunsUserCode
             && context.Training is { Steps: { } steps, BatchSize: { } batch }
             && context.Floor.Withholds((long)steps * batch)
         )
@@ -74,7 +74,7 @@ internal sealed class LocalModel : IDisposable
             );
         }
 
-        return model.HasOwnLoop
+        return model.Method.RunsUserCode
             ? await WithLoopAsync(context, model, cancellationToken)
             : new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));
     }

@@ -13,10 +13,10 @@ internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerP
     private readonly int _threads = Math.Min(BlockBatch.ThreadsFor(trainer.Shape, local.Rows.Count), ThreadsOf(local.Context));
     private Dataset[]? _withHeldOut;
 
-    /// <summary>Opens a model of kind <c>trees</c>; null for other kinds.</summary>
+    /// <summary>Opens a model of kind <c>trees</c>.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">Trees cannot have this size.</exception>
-    public static TreeTrainer? Open(ModelSpec model, IReadOnlyList<int> sampleShape, int outputs, TrainingSpec training) =>
-        model.IsTrees ? new(TreeShape.Of(model, sampleShape, outputs), training) : null;
+    public static TreeTrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int outputs, TrainingSpec training) =>
+        new(TreeShape.Of(model, sampleShape, outputs), training);
 
     /// <summary>Creates the part; null if the job has no trees.</summary>
     public static TreePart? For(LocalModel local) => local.Trainer is TreeTrainer trainer ? new(local, trainer) : null;

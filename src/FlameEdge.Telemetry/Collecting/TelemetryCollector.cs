@@ -351,7 +351,7 @@ internal sealed class TelemetryCollector(IDatasetFeed feed, IStateStore state, T
     private TelemetrySource Fitting(DatasetSpec dataset)
     {
         var source = Find(dataset.Id) ?? throw Unknown(dataset);
-        if (dataset.IsSolved && source.Settings.IsMedia)
+        if (dataset.IsReadOnce && source.Settings.IsMedia)
         {
             throw new DatasetException(
                 $"dataset '{dataset.Id}' comes from cameras or microphones, and the agent stores neither pictures nor sound. "

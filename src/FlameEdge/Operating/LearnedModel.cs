@@ -170,7 +170,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             ?? new OnnxEngine().Open(model, shape, classes, job.Training);
 
         // A job that only scores stores no state of its optimizer.
-        var learned = RunSnapshot.ModelOf(snapshot, model.IsOnlyScored ? job with { Optimizer = new() } : job, trainer.Layout);
+        var learned = RunSnapshot.ModelOf(snapshot, model.Method.Learns ? job : job with { Optimizer = new() }, trainer.Layout);
         var origin = OriginOf(job, snapshot, learned, round, description);
         if (isOnlyPredictor && description is not null && trainer is IOnnxNetwork network)
         {

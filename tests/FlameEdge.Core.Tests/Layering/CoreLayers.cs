@@ -8,7 +8,7 @@ internal static class CoreLayers
     public static readonly string[][] All =
     [
         ["Diagnostics", "Files"],
-        ["Waiting"],
+        ["Waiting", "Methods"],
         ["Topology", "Parameters"],
         ["Rounds"],
         ["Channels", "Models", "State"],

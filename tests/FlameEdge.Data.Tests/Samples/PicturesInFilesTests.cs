@@ -26,7 +26,7 @@ public sealed class PicturesInFilesTests : IDisposable
 
     private DatasetSpec Kept => ReferenceSpecs.Dataset(_site.Source);
 
-    private DatasetSpec Solved => Kept with { IsSolved = true };
+    private DatasetSpec Solved => Kept with { IsReadOnce = true };
 
     private string FirstFile => Path.Combine(_site.Source.Paths[0], "ok", "00.png");
 

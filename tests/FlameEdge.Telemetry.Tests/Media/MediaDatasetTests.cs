@@ -109,7 +109,7 @@ public sealed class MediaDatasetTests : IAsyncDisposable
     {
         var datasets = await CollectAsync("images", []);
 
-        var refusal = await Assert.ThrowsAsync<DatasetException>(() => datasets.SurveyAsync(s_onBoard with { IsSolved = true }, Token));
+        var refusal = await Assert.ThrowsAsync<DatasetException>(() => datasets.SurveyAsync(s_onBoard with { IsReadOnce = true }, Token));
 
         Assert.Contains("lastLayer: solved cannot learn from it: name folders", refusal.Message, StringComparison.Ordinal);
     }

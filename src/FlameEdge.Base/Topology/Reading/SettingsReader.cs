@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Methods;
 
 namespace FlameEdge.Topology.Reading;
 
@@ -9,12 +10,6 @@ internal static class SettingsReader
 
     // Timers cannot wait longer.
     private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(49);
-
-    // An epoch of a user's network often takes minutes. A fleet gives all jobs this deadline.
-    private static readonly TimeSpan s_deadlineOfLoops = TimeSpan.FromMinutes(10);
-
-    // In the first round, a gateway runs the network on all its rows.
-    private static readonly TimeSpan s_deadlineOfSums = TimeSpan.FromHours(1);
 
     private static readonly string[] s_ofTrees = ["trees", "depth"];
     private static readonly string[] s_ofOnnx = ["trainingMode", "lastLayer"];
@@ -101,18 +96,7 @@ internal static class SettingsReader
         PredictionKind predicts = PredictionKind.Class
     )
     {
-        var basis = model switch
-        {
-            { IsTrees: true } => new RoundSpec { Count = TreeSettings.RoundsOf(model) },
-            { HasOwnLoop: true } => new RoundSpec { Deadline = s_deadlineOfLoops },
-            { IsSolved: true } => new RoundSpec
-            {
-                Count = LastLayers.RoundsOf(predicts),
-                Deadline = s_deadlineOfSums,
-                LargestValue = LastLayers.LargestSum,
-            },
-            _ => new RoundSpec(),
-        };
+        var basis = model is null ? new RoundSpec() : DefaultRounds(model, predicts);
         if (node is null)
         {
             return basis;
@@ -132,6 +116,17 @@ internal static class SettingsReader
             Patience = fields.Duration("patience", s_longestWait) ?? basis.Patience,
             MaxFailures = fields.Whole("maxFailures", 0) ?? basis.MaxFailures,
             LargestValue = fields.Number("largestValue", value => value > 0, "a number above 0") ?? basis.LargestValue,
+        };
+    }
+
+    private static RoundSpec DefaultRounds(ModelSpec model, PredictionKind predicts)
+    {
+        var rounds = new RoundSpec { Deadline = model.Method.DefaultDeadline };
+        return model.Method switch
+        {
+            BoostedTrees => rounds with { Count = TreeSettings.RoundsOf(model) },
+            SolvedLayer => rounds with { Count = LastLayers.RoundsOf(predicts), LargestValue = LastLayers.LargestSum },
+            GradientDescent or OwnLoop or OnlyScoring => rounds,
         };
     }
 

@@ -42,7 +42,7 @@ internal sealed class JobEnding(
 
     // After the aggregator's end, the result may need one deadline to reach an own loop, and its script has another one to save it.
     private TimeSpan? LoopGrace =>
-        Reading.Job is { Model.NeedsTimeToSave: true } job && Running is not null ? (2 * job.Rounds.Deadline) + s_ringGrace : null;
+        Reading.Job is { Method.RunsUserCode: true } job && Running is not null ? (2 * job.Rounds.Deadline) + s_ringGrace : null;
 
     // An aggregator knows only the workers that are placed on an agent.
     private bool HasNoPlacedLearner =>

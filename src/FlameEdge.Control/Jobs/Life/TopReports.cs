@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Methods;
 using FlameEdge.Rounds;
 
 namespace FlameEdge.Control.Jobs.Life;
@@ -75,7 +76,7 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
                 .ToList();
         }
 
-        if (report.EvaluationRows > 0 && places.Reading.Job?.Model is { ScoresItself: true })
+        if (report.EvaluationRows > 0 && places.Reading.Job?.Method.Scoring == ScoringMode.ByUserCode)
         {
             record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
             record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;

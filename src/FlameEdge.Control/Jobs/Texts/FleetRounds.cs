@@ -13,7 +13,7 @@ internal static class FleetRounds
     private const string Quorum = "51%";
 
     // Limits the wait for agents that are online but slow.
-    private const string Deadline = "10m";
+    private const int DeadlineMinutes = 10;
 
     // A week, because it is normal for an agent to be offline.
     private const string Patience = "168h";
@@ -48,10 +48,10 @@ internal static class FleetRounds
             rounds[EarlyStopKey.Sent] = job.Rounds.EarlyStop;
         }
 
-        // A solved model has a longer default of its own, because one round runs the network on all rows.
-        if (job.Model is not { IsSolved: true })
+        // A learning method with a longer default keeps it.
+        if (job.Method.DefaultDeadline <= TimeSpan.FromMinutes(DeadlineMinutes))
         {
-            rounds.TryAdd("deadline", Deadline);
+            rounds.TryAdd("deadline", $"{DeadlineMinutes}m");
         }
 
         rounds.TryAdd("patience", Patience);

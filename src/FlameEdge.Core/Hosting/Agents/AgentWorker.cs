@@ -513,8 +513,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     // Only the top aggregator starts from the last run's model, and only before its own first round.
     private async Task<IStartModel?> StartOfAsync(WorkOrder started, JobPlan plan)
     {
-        // Finished trees leave no room for more, so each run grows its own.
-        if (plan.Job.Model is { IsTrees: true })
+        if (!plan.Job.Method.ContinuesLastRun)
         {
             return null;
         }
