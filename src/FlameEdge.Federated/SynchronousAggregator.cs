@@ -15,21 +15,21 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
 {
     // After a restart the classes and the scale are known, so the aggregator need not wait long for an offline agent.
     private static readonly TimeSpan s_returning = TimeSpan.FromSeconds(10);
-    private RoundCollector? _collector;
-    private UpdateRows? _updates;
-    private IRoundCollector? _rounds;
+    private Collectors? _collectors;
     private int _cohortCount;
     private int _expected;
     private int _hostile;
 
-    private protected override IReadOnlyList<WorkerId> Cohort => _collector!.Members.All;
+    private protected override IReadOnlyList<WorkerId> Cohort => Opened.Plain.Members.All;
 
-    private protected override Dictionary<string, long> Samples => _collector!.Members.Samples;
+    private protected override Dictionary<string, long> Samples => Opened.Plain.Members.Samples;
 
     private protected override string Shortage =>
         Context.Job.Robust is { } robust && Server.MinimumAfter(_hostile) > Rounds.QuorumOf(_expected)
             ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {_expected} workers)"
             : $"without a quorum of {Quorum} of {_expected}";
+
+    private Collectors Opened => _collectors ?? throw new InvalidOperationException("the step 'initialize' has not run");
 
     private RoundSpec Rounds => Context.Job.Rounds;
 
@@ -40,9 +40,9 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
 
     public override async ValueTask DisposeAsync()
     {
-        if (_collector is not null)
+        if (_collectors is not null)
         {
-            await _collector.DisposeAsync();
+            await _collectors.Plain.DisposeAsync();
         }
 
         await base.DisposeAsync();
@@ -51,17 +51,20 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
 
     private protected override void Open(ChannelInbox inbox, CancellationToken cancellationToken)
     {
-        _collector = new RoundCollector(Context, inbox);
-        _updates = new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(inbox.Source));
-        _rounds = Features.CollectorOf(Context, inbox, _collector);
-        _expected = _cohortCount = _collector.Members.Groups.Count(_collector.Members.All);
+        var updates = new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(inbox.Source));
+        var plain = new RoundCollector(Context, inbox);
+
+        // Two steps, so that the plain collector is disposed even if a feature fails.
+        _collectors = new(plain, plain, updates);
+        _collectors = _collectors with { Active = Features.CollectorOf(Context, inbox, plain) };
+        _expected = _cohortCount = plain.Members.Groups.Count(plain.Members.All);
     }
 
     private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) =>
-        _collector!.EndAsync(end, cancellationToken);
+        Opened.Plain.EndAsync(end, cancellationToken);
 
     private protected override Task WaitForCohortAsync(CancellationToken cancellationToken) =>
-        _collector!.WaitForCohortAsync(
+        Opened.Plain.WaitForCohortAsync(
             HasBegun && Rounds.WaitsForQuorum ? s_returning : Rounds.Gathering,
             Rounds.Patience,
             cancellationToken
@@ -77,7 +80,7 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
     {
         var collected = Context.Replay?.Round(terms.Round) is { Outcome: RoundOutcome.NoQuorum }
             ? new CollectedRound(terms, Cohort, layout.Length)
-            : await _rounds!.CollectAsync(terms, model, layout, Rounds.Deadline, Server.MinimumCount, cancellationToken);
+            : await Opened.Active.CollectAsync(terms, model, layout, Rounds.Deadline, Server.MinimumCount, cancellationToken);
 
         await committed;
         var cohort = collected.Cohort;
@@ -99,11 +102,14 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
         ParameterSet model,
         ParameterSet next,
         CancellationToken cancellationToken
-    ) => Server.StepAsync(collected, _updates!, collected.Participation(Context), model, next, cancellationToken);
+    ) => Server.StepAsync(collected, Opened.Updates, collected.Participation(Context), model, next, cancellationToken);
 
     private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) =>
-        _collector!.Forget(collected);
+        Opened.Plain.Forget(collected);
 
     private protected override SumStep StepOf(int round) =>
-        Context.Replay?.Step(round, (float)Rounds.LargestValue) ?? _collector!.Members.StepFor(_cohortCount, (float)Rounds.LargestValue);
+        Context.Replay?.Step(round, (float)Rounds.LargestValue) ?? Opened.Plain.Members.StepFor(_cohortCount, (float)Rounds.LargestValue);
+
+    /// <param name="Active">Runs the rounds: <paramref name="Plain"/>, unless a feature replaces it.</param>
+    private sealed record Collectors(RoundCollector Plain, IRoundCollector Active, UpdateRows Updates);
 }

@@ -19,17 +19,9 @@ internal abstract class TierAggregator : IRole
     // The group gets this share of the time for the last model's score. The rest is for the upload.
     private const double ShareOfLastScore = 0.8;
     private readonly RoleContext _context;
-    private IChannel? _lower;
-    private IChannel? _upper;
-    private ChannelInbox? _inbox;
-    private HeldScores? _scores;
-    private ModelFeed? _feed;
-    private ModelReader? _reader;
-    private UpdateWriter? _writer;
-    private UpdateSender? _sender;
-    private ModelRequest? _request;
-    private OutboxEntry? _entry;
-    private ReadOnlySequence<byte> _body;
+    private LowerTier? _lower;
+    private UpperTier? _upper;
+    private TierRound? _round;
 
     private protected TierAggregator(RoleContext context)
     {
@@ -41,49 +33,54 @@ internal abstract class TierAggregator : IRole
 
     private protected LastUpdateStore Outbox { get; }
 
-    // The first step sets these members before any other step runs.
-    private protected IChannel Lower => _lower!;
+    private protected IChannel Lower => Below.Inbox.Source;
 
-    private protected IChannel Upper => _upper!;
+    private protected IChannel Upper => Above.Channel;
 
-    private protected ChannelInbox Inbox => _inbox!;
+    private protected ChannelInbox Inbox => Below.Inbox;
 
-    private protected ModelFeed Feed => _feed!;
+    private protected ModelFeed Feed => Above.Feed;
 
-    private protected ModelReader Reader => _reader!;
+    private protected ModelReader Reader => Above.Reader;
 
-    private protected UpdateWriter Writer => _writer!;
+    private protected UpdateWriter Writer => Above.Writer;
 
-    private protected UpdateSender Sender => _sender!;
+    private protected UpdateSender Sender => Above.Sender;
 
     private protected RoundSpec Rounds => _context.Job.Rounds;
+
+    private LowerTier Below => _lower ?? throw new InvalidOperationException("the step 'initialize' has not run");
+
+    private UpperTier Above => _upper ?? throw new InvalidOperationException("the step 'initialize' has not run");
+
+    private TierRound Round => _round ?? throw new InvalidOperationException("the step 'fetch' has not run");
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
         >> Loop.Until(
-            () => _feed?.End is not null,
+            () => _upper?.Feed.End is not null,
             new Tasklet("fetch", FetchAsync) >> new Tasklet("aggregate", AggregateAsync) >> new Tasklet("upload", UploadAsync)
         )
         >> new Tasklet("finish", FinishAsync);
 
     public async ValueTask DisposeAsync()
     {
-        if (_feed is not null)
+        if (_upper is not null)
         {
-            await _feed.DisposeAsync();
+            await _upper.Feed.DisposeAsync();
         }
 
         await CloseAsync();
-        if (_inbox is not null)
+        if (_lower is not null)
         {
-            await _inbox.DisposeAsync();
+            await _lower.Inbox.DisposeAsync();
         }
 
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Opens the collector.</summary>
+    /// <summary>Opens the collector. Only <see cref="Lower"/> and <see cref="Inbox"/> are open before it.</summary>
     private protected abstract void Open(CancellationToken cancellationToken);
 
     /// <summary>Closes the collector, which may never have been opened.</summary>
@@ -114,16 +111,21 @@ internal abstract class TierAggregator : IRole
 
     private Task InitializeAsync(CancellationToken cancellationToken)
     {
-        _lower = _context.ChannelOf(FunctionTags.Distribute);
-        _upper = _context.ChannelOf(FunctionTags.Fetch);
-        _scores = HeldScores.For(_context, _lower);
-        var traffic = TrafficLedger.Above(_context, _lower);
-        _inbox = new ChannelInbox(_lower, _context.Time, _scores, traffic);
+        var lower = _context.ChannelOf(FunctionTags.Distribute);
+        var upper = _context.ChannelOf(FunctionTags.Fetch);
+        var scores = HeldScores.For(_context, lower);
+        var traffic = TrafficLedger.Above(_context, lower);
+        _lower = new(new ChannelInbox(lower, _context.Time, scores, traffic), scores);
         Open(cancellationToken);
-        _feed = new ModelFeed(_upper, _context.Time, (_, round, verdict) => OnVerdict(round, verdict));
-        _reader = new ModelReader(_context.DownCodecOf(_upper));
-        _writer = new UpdateWriter(_context.UpCodecOf(_upper), _context.State, _context.Worker.Id);
-        _sender = new UpdateSender(_context, _upper, traffic);
+
+        // The feed starts a task that passes verdicts to the collector. It comes last, so that no failure leaves it without an owner.
+        _upper = new(
+            upper,
+            new ModelReader(_context.DownCodecOf(upper)),
+            new UpdateWriter(_context.UpCodecOf(upper), _context.State, _context.Worker.Id),
+            new UpdateSender(_context, upper, traffic),
+            new ModelFeed(upper, _context.Time, (_, round, verdict) => OnVerdict(round, verdict))
+        );
         return Task.CompletedTask;
     }
 
@@ -138,19 +140,19 @@ internal abstract class TierAggregator : IRole
 
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
-        _request = await Feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, cancellationToken);
-        return _request is null ? Flow.Leave : Flow.Next;
+        var request = await Feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, cancellationToken);
+        _round = request is null ? null : new(request);
+        return request is null ? Flow.Leave : Flow.Next;
     }
 
     private async Task<Flow> AggregateAsync(CancellationToken cancellationToken)
     {
-        // This step is reached only with a request, so it is not null.
-        var asked = _request!;
+        var asked = Round.Request;
 
         // An abstention is not repeated: the replica may have trainers by now.
         if (await Outbox.FindAsync(asked.Head, asked.Round, cancellationToken) is { Entry.IsAbstention: false } known)
         {
-            (_entry, _body) = known;
+            _round = new(asked, known);
             return Flow.Next;
         }
 
@@ -170,7 +172,7 @@ internal abstract class TierAggregator : IRole
                 return Flow.Again;
             }
 
-            (_entry, _body) = kept;
+            _round = new(asked, kept);
             return Flow.Next;
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
@@ -190,14 +192,14 @@ internal abstract class TierAggregator : IRole
 
     private async Task ScoreAsync(ModelRequest asked, CancellationToken isOver, CancellationToken cancellationToken)
     {
-        if (_scores is null)
+        if (Below.Scores is not { } scores)
         {
             return;
         }
 
         // Good parts have no score before their last round, and the aggregator above asks only those workers that it has heard from.
-        var sum = await _scores.GatherAsync(asked.Head.Run, asked.Round, isOver);
-        var scoresLater = _context.Job.Method.Scoring == ScoringMode.AtTheEnd && _scores.HasSenders;
+        var sum = await scores.GatherAsync(asked.Head.Run, asked.Round, isOver);
+        var scoresLater = _context.Job.Method.Scoring == ScoringMode.AtTheEnd && scores.HasSenders;
         if ((sum ?? (scoresLater ? HeldScore.None(asked.Head.Run) : null)) is { } score)
         {
             await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
@@ -207,7 +209,7 @@ internal abstract class TierAggregator : IRole
     private async Task ScoreOnlyAsync(ModelRequest asked, CancellationToken cancellationToken)
     {
         // The aggregator above may ask all workers, and then waits for each answer.
-        if (_scores is null)
+        if (Below.Scores is not { } scores)
         {
             await Sender.SendAsync(asked.From, HeldScore.None(asked.Head.Run).ToMessage(asked.Round), cancellationToken);
         }
@@ -221,22 +223,23 @@ internal abstract class TierAggregator : IRole
             var head = asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds };
             var score =
                 asked.Round == 0
-                    ? (await _scores.AskAllAsync(head, 0, outgoing.Whole.Value, left, cancellationToken)).Sum
-                    : await _scores.AskAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
+                    ? (await scores.AskAllAsync(head, 0, outgoing.Whole.Value, left, cancellationToken)).Sum
+                    : await scores.AskAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
             await Sender.SendAsync(asked.From, (score ?? HeldScore.None(head.Run)).ToMessage(asked.Round), cancellationToken);
         }
     }
 
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
-        // Neither is null: the previous step has set both.
+        var asked = Round.Request;
+        var (entry, body) = Round.Update ?? throw new InvalidOperationException("the step 'aggregate' has not run");
         if (
             !await Sender.SendAsync(
-                _request!.From,
-                _request.Round,
-                _entry!.Head,
-                _body,
-                _entry.Report,
+                asked.From,
+                asked.Round,
+                entry.Head,
+                body,
+                entry.Report,
                 Task.CompletedTask,
                 Feed.Superseded,
                 cancellationToken
@@ -279,4 +282,12 @@ internal abstract class TierAggregator : IRole
             cancellationToken
         );
     }
+
+    /// <param name="Scores">Receives the group's scores; null if it sends none.</param>
+    private sealed record LowerTier(ChannelInbox Inbox, HeldScores? Scores);
+
+    private sealed record UpperTier(IChannel Channel, ModelReader Reader, UpdateWriter Writer, UpdateSender Sender, ModelFeed Feed);
+
+    /// <param name="Update">The group's stored result; null until it is collected.</param>
+    private sealed record TierRound(ModelRequest Request, (OutboxEntry Entry, ReadOnlySequence<byte> Body)? Update = null);
 }
