@@ -1,21 +1,15 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
-using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
-using FlameEdge.Federated.Privacy;
 using FlameEdge.Federated.Stopping;
-using FlameEdge.Methods;
-using FlameEdge.Models;
-using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated;
 
@@ -28,69 +22,32 @@ namespace FlameEdge.Federated;
 /// </remarks>
 internal abstract class TopAggregator : IRole
 {
-    // Only the last model's score is left, so workers should not wait long for it.
-    private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);
-    private readonly Checkpoints _checkpoints;
-    private readonly RoundHistory _rounds;
     private readonly RoleContext _context;
-    private readonly PrivacyBudget? _budget;
-    private readonly StartScoring _start;
-    private IChannel? _channel;
-    private ChannelInbox? _inbox;
-    private HeldScores? _scores;
-    private TrafficLedger? _traffic;
-    private RoundCosts? _costs;
-    private ModelWriter? _writer;
-    private IOwnUpdates? _ownUpdates;
-    private ServerStep? _step;
-    private EarlyStop? _stop;
-    private ITrainer? _trainer;
-    private ModuleTensors? _module;
-    private Dataset? _evaluation;
-    private ParameterSet? _model;
-    private ParameterSet? _former;
+    private readonly RunProgress _run;
+    private TopParts? _parts;
+    private AggregatedRound? _round;
     private IReadOnlyList<WorkerId> _cohort = [];
-    private string _run = string.Empty;
-    private int _failures;
-    private CollectedRound? _collected;
-    private bool _isValid;
-    private RoundResult? _result;
-    private string _modelHash = string.Empty;
-    private System.Diagnostics.Activity? _trace;
-    private Task _committing = Task.CompletedTask;
 
     private protected TopAggregator(RoleContext context)
     {
         _context = context;
-        _checkpoints = new Checkpoints(context.State, context.Worker.Id);
-        _rounds = new RoundHistory(_checkpoints);
-        _start = new StartScoring(context);
-        _budget = context.Job.Privacy is { } privacy ? new PrivacyBudget(privacy, PrivacyBudget.SamplingRateOf(context.Job) ?? 1) : null;
+        _run = new RunProgress(context);
     }
 
     private protected RoleContext Context => _context;
 
-    private protected ServerStep Server => _step!;
+    private protected ServerStep Server => Parts.Model.Server;
 
     /// <summary>True if at least one round has ended, in this process or before a restart.</summary>
-    private protected bool HasBegun => _rounds.Count > 0;
+    private protected bool HasBegun => _run.Rounds.Count > 0;
+
+    private TopParts Parts => _parts ?? throw new InvalidOperationException("the step 'initialize' has not run");
+
+    private AggregatedRound Round => _round ?? throw new InvalidOperationException("the step 'aggregate' has not run");
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
-    private bool IsOver =>
-        _rounds.Count >= Rounds.Count || IsGivenUp || LacksSums || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
-
-    // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
-    private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
-
-    private LearningMethod Method => _context.Job.Method;
-
-    private bool IsGivenUp => _failures >= Rounds.MaxFailures;
-
-    // A job whose model never changed has failed, however few rounds it has.
-    private bool HasFailed => IsGivenUp || _rounds.HasOnlyFailedRounds || LacksSums;
-
-    private bool LacksSums => Method.NeedsEveryRound && _rounds.Completed < _rounds.Count;
+    private bool IsOver => _run.IsOver || Parts.Stop.IsOver;
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
@@ -103,22 +60,11 @@ internal abstract class TopAggregator : IRole
 
     public virtual async ValueTask DisposeAsync()
     {
-        try
+        if (_parts is not null)
         {
-            await _committing.IgnoreCancellationAsync();
-        }
-        catch (Exception error)
-        {
-            // The worker may have stopped for another reason before it saw this failure.
-            BackgroundLog.Of(_context, "storing the last round")(error);
+            await _parts.DisposeAsync();
         }
 
-        if (_inbox is not null)
-        {
-            await _inbox.DisposeAsync();
-        }
-
-        _trainer?.Dispose();
         GC.SuppressFinalize(this);
     }
 
@@ -182,214 +128,137 @@ internal abstract class TopAggregator : IRole
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
     {
-        if (_budget?.LargestReleases == 0)
-        {
-            throw new TopologyException(
-                $"privacy: no round fits into epsilon {_context.Job.Privacy!.Epsilon}, "
-                    + $"because the first round spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
-            );
-        }
-
-        (_trainer, _evaluation) = await TopModel.OpenAsync(_context, cancellationToken);
-        _module = ModuleTensors.ForCheckpoint(_context.Job.Model, _trainer);
-        _channel = _context.ChannelOf(FunctionTags.Distribute);
-        _scores = HeldScores.For(_context, _channel);
-        _traffic = TrafficLedger.Above(_context, _channel);
-        _costs = new RoundCosts(_context, _channel.Endpoint.Channel);
-        _inbox = new ChannelInbox(_channel, _context.Time, _scores, _traffic);
-        _writer = new ModelWriter(_context.DownCodecOf(_channel));
-        _ownUpdates = Features.UpdatesOf(_context.Job, _trainer, _context.Description);
-        _step = new ServerStep(_context.Job, _trainer.Layout, _ownUpdates);
-        _stop = new EarlyStop(_context, _checkpoints, _rounds, _step.Kept);
-        Open(_inbox, cancellationToken);
+        _run.ThrowIfNoRoundFits();
+        _parts = await TopParts.OpenAsync(_context, _run, () => new(Samples, Taken), cancellationToken);
+        Open(_parts.Inbox, cancellationToken);
         _cohort = Cohort;
 
-        var stored = await _checkpoints.LoadAsync(_step.Kept, _step.Travel, cancellationToken);
-        if (stored is not null && !MustBeginAnew(stored.Rounds))
+        var stored = await _parts.Checkpoints.LoadAsync(cancellationToken);
+        if (stored is null || !_run.CanResume(stored.Rounds))
         {
-            stored = await _stop.ResumeAsync(stored, cancellationToken);
-            (_run, _model, _failures) = (stored.Checkpoint.Run, _step.Resume(stored.Model), stored.Checkpoint.Failures);
-            _modelHash = _model.ContentHash();
-            stored.Rounds.ForEach(_rounds.Add);
-            _start.Resume(stored.Checkpoint);
-            if (stored.Held is { } held)
-            {
-                _writer.Resume(held);
-            }
-
-            if (IsGivenUp && _rounds.Count < Rounds.Count)
-            {
-                // A user who resumes a failed job has probably repaired something, so the job gets as many attempts as a new one.
-                _failures = 0;
-            }
-
-            foreach (var (worker, samples) in stored.Checkpoint.Samples)
-            {
-                Samples[worker] = samples;
-            }
-
-            foreach (var (worker, order) in stored.Checkpoint.Taken ?? [])
-            {
-                Taken?.Add(worker, order);
-            }
-
-            stored.Rounds.ForEach(AddEarlierRound);
-
-            _context.Observer.Say(_context.Worker.Id, $"resuming after round {_rounds.Count} of {Rounds.Count}");
+            await BeginRunAsync(stored, cancellationToken);
             return;
         }
 
-        _run = Guid.NewGuid().ToString("n");
-        _stop.Begin(hasRows: _evaluation is not null, getsScores: _scores is not null);
-
-        // If no stored round had a quorum, the stored model is still the one that the run began with.
-        _model = stored is null || Method.NeedsEveryRound ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
-        _modelHash = _model.ContentHash();
-        var continues = stored is null ? _context is { Start: not null, StartDoubts: [] } : stored.Checkpoint.Start is not null;
-        await _start.BeginAsync(continues, _trainer, _model.Memory, _evaluation, cancellationToken);
-        await SaveAsync(null, stored is null ? [] : _checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
+        var earlier = await _parts.Checkpoints.ResumeAsync(stored, cancellationToken);
+        earlier.ForEach(AddEarlierRound);
+        _context.Observer.Say(_context.Worker.Id, $"resuming after round {_run.Rounds.Count} of {Rounds.Count}");
     }
 
-    private static bool HasOnlyFailedRounds(List<RoundResult> rounds) =>
-        rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
+    private async Task BeginRunAsync(StoredRun? replaced, CancellationToken cancellationToken)
+    {
+        _run.Begin();
+        Parts.Stop.Begin(hasRows: Parts.Evaluator.Rows is not null, getsScores: Parts.Evaluator.ReceivesScores);
+        if (replaced is null || _context.Job.Method.NeedsEveryRound)
+        {
+            Parts.Model.Initialize();
+        }
+        else
+        {
+            // No stored round had a quorum, so the stored model is still the one that the run began with.
+            Parts.Model.Restore(replaced.Model);
+        }
 
-    // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
-    // privacy, whose spent budget stays spent.
-    private bool MustBeginAnew(List<RoundResult> former) =>
-        Method.NeedsEveryRound
-            ? former.Exists(static round => round.Outcome == RoundOutcome.NoQuorum)
-            : _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
+        var continues = replaced is null ? _context is { Start: not null, StartDoubts: [] } : replaced.Checkpoint.Start is not null;
+        await Parts.Evaluator.BeginAsync(continues, cancellationToken);
+        await Parts.Checkpoints.SaveFirstAsync(replaced, cancellationToken);
+    }
 
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
-        await _channel!.JoinAsync(new PeerCard(0), cancellationToken);
+        await Parts.Channel.JoinAsync(new PeerCard(0), cancellationToken);
 
         // A run that is resumed after its last round has started its loops again, and they need the result.
-        if (!IsOver || (Method.RunsUserCode && _context.HasAllData))
+        if (!IsOver || (_context.Job.Method.RunsUserCode && _context.HasAllData))
         {
             await WaitForCohortAsync(cancellationToken);
         }
 
-        if (_start.MustAskAgain && _scores is not null)
-        {
-            // The writer of the rounds must not take this model for one that the workers hold.
-            var first = new ModelWriter(_context.DownCodecOf(_channel)).Next(_model!, _modelHash);
-            await _start.AskAgainAsync(_scores, new(_run, 0, first.Base, StepOf(1)), first, cancellationToken);
-        }
+        await Parts.Evaluator.RecoverStartScoreAsync(StepOf, cancellationToken);
     }
 
     private async Task AggregateAsync(CancellationToken cancellationToken)
     {
         await BeginLastRoundsAsync(cancellationToken);
-        var number = _rounds.Count + 1;
+        var number = _run.Rounds.Count + 1;
         _cohort = Cohort;
         var start = _context.Time.GetTimestamp();
-        if (_writer!.Held is not null || _budget is not null)
+        if (Parts.Model.Held is not null || _run.HasPrivacyBudget)
         {
             // Waits for the checkpoint in two cases. First, the checkpoint includes the workers' copy of the model, which is about to
             // change. Second, noise was drawn, and a crash must not release a second model from the same updates.
-            await _committing;
+            await Parts.Checkpoints.Committed;
         }
 
-        var outgoing = _writer.Next(_model!, _modelHash) with { Until = _committing };
-        _trace = FlameEdgeTraces.Round(_context.Job.Name.Value, number);
-        var terms = TermsOf(number, outgoing);
-        var script = _context.Replay?.Round(number);
-        if (_context.Replay is not null && script is null)
+        var outgoing = Parts.Model.Encode() with { Until = Parts.Checkpoints.Committed };
+        var trace = FlameEdgeTraces.Round(_context.Job.Name.Value, number);
+        var terms = TermsOf(number, outgoing) with { Traceparent = trace?.Id };
+        if (_context.Replay is { } replay && replay.Round(number) is null)
         {
             throw new TopologyException($"the result to replay has no round {number}: set rounds.count to at most {number - 1}");
         }
 
-        using (var isOver = new CancellationTokenSource())
+        var (collected, hasQuorum) = await CollectWithScoresAsync(terms, outgoing, cancellationToken);
+        await Parts.Checkpoints.Committed;
+        _cohort = collected.Cohort;
+        if (!hasQuorum)
         {
-            var scoring = ScoreFormerAsync(number, isOver.Token);
-            try
-            {
-                (_collected, _isValid) = await CollectAsync(terms, outgoing, Server.Update, _committing, cancellationToken);
-            }
-            finally
-            {
-                await isOver.CancelAsync();
-                await scoring;
-            }
+            ThrowIfRoundMustRepeat(number, collected);
         }
 
-        await _committing;
-        _cohort = _collected.Cohort;
-        ThrowIfRoundMustRepeat(number, _collected);
-        _stop!.Judge(isStored: true); // Trainers have now scored the previous round.
-        if (_isValid)
+        Parts.Stop.Judge(isStored: true); // Trainers have now scored the previous round.
+        if (hasQuorum)
         {
-            await AdvanceModelAsync(_collected, outgoing, cancellationToken);
+            await Parts.Model.AdvanceAsync(outgoing, EndsSends, (model, next) => StepAsync(collected, model, next, cancellationToken));
         }
 
-        _failures = _isValid ? 0 : _failures + 1;
-        _modelHash = _model!.ContentHash();
-        var traffic = _traffic!.Take();
-        var own = traffic.First(entry => entry.Worker == _context.Worker.Id.Value && entry.Channel == _channel!.Endpoint.Channel.Value);
-        var result = new RoundResult
-        {
-            Round = number,
-            Outcome = _isValid ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
-            TrainingLoss = _collected.TrainingLoss,
-            Norm = ParameterMath.Norm(Model),
-            Epsilon = SpentWith(_isValid),
-            Samples = _collected.Samples,
-            Seconds = _context.Time.GetElapsedTime(start).TotalSeconds,
-            BytesUp = own.Received,
-            BytesDown = own.Sent,
-            UpdateBytes = _collected.UpdateBytes,
-            ModelBytes = _collected.ModelBytes,
-            Base = terms.Base,
-            Model = _modelHash,
-            StepExponent = terms.Step.Exponent,
-            WeightLimit = terms.Step.WeightLimit,
-            Verdicts = script is { Outcome: RoundOutcome.NoQuorum }
-                ? script.Verdicts
-                : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
-        };
-        _result = _costs!.AddTo(result, HasBegun ? _rounds[^1] : null, traffic, _rounds.Seconds);
+        _run.CountRound(hasQuorum);
+        _round = new(collected, ResultOf(terms, collected, hasQuorum, start), trace);
     }
 
     private async Task BeginLastRoundsAsync(CancellationToken cancellationToken)
     {
-        if (!_stop!.AreLastRoundsDue)
+        if (!Parts.Stop.AreLastRoundsDue)
         {
             return;
         }
 
-        await _committing;
-        if (await _stop.BeginLastRoundsAsync(cancellationToken) is { } best)
+        await Parts.Checkpoints.Committed;
+        if (await Parts.Stop.BeginLastRoundsAsync(cancellationToken) is { } best)
         {
-            // The best model is not one round's change away from the model that the workers hold.
-            _writer = new ModelWriter(_context.DownCodecOf(_channel!));
-            _model = Server.Resume(best);
-            _modelHash = _model.ContentHash();
+            Parts.Model.RollBack(best);
         }
     }
 
-    private async Task AdvanceModelAsync(CollectedRound collected, OutgoingModel outgoing, CancellationToken cancellationToken)
-    {
-        // The model is not changed in place while it may still be in transit. The previous model's buffer is free if sends end with
-        // their round.
-        var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
-        await StepAsync(collected, _model!, next, cancellationToken);
-        _trainer!.Layout.KeepVariancesPositive(next.Values);
-        _former = outgoing.IsView && EndsSends ? _model : null;
-        _model = next;
-    }
-
     private RoundTerms TermsOf(int number, OutgoingModel outgoing) =>
-        new(_run, number, outgoing.Base, StepOf(number) with { Statistics = _trainer!.Layout.Statistics })
+        new(_run.Id, number, outgoing.Base, StepOf(number) with { Statistics = Parts.Model.Layout.Statistics })
         {
-            Traceparent = _trace?.Id,
             Update = UpdateForm.Of(Server.Update, Server.Travel),
-            WithHeldOut = _stop!.LearnsHeldOut,
+            WithHeldOut = Parts.Stop.LearnsHeldOut,
         };
+
+    private async Task<(CollectedRound Collected, bool IsEnough)> CollectWithScoresAsync(
+        RoundTerms terms,
+        OutgoingModel outgoing,
+        CancellationToken cancellationToken
+    )
+    {
+        using var isOver = new CancellationTokenSource();
+        var scoring = Parts.Evaluator.ScorePreviousAsync(terms.Round, isOver.Token);
+        try
+        {
+            return await CollectAsync(terms, outgoing, Server.Update, Parts.Checkpoints.Committed, cancellationToken);
+        }
+        finally
+        {
+            await isOver.CancelAsync();
+            await scoring;
+        }
+    }
 
     private void ThrowIfRoundMustRepeat(int number, CollectedRound collected)
     {
-        if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(collected))
+        if (Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(collected))
         {
             // The received updates are stored, so the repeated round starts with them.
             throw new QuorumMissingException(
@@ -398,214 +267,106 @@ internal abstract class TopAggregator : IRole
         }
     }
 
-    private double? SpentWith(bool isReleased) =>
-        _budget?.EpsilonOf(_budget.ReleasesOf(_rounds) + (isReleased || _context.Job.Privacy?.Kind == PrivacySpec.Client ? 1 : 0));
-
-    private async Task EvaluateAsync(CancellationToken cancellationToken)
+    private RoundResult ResultOf(RoundTerms terms, CollectedRound collected, bool hasQuorum, long start)
     {
-        if (_evaluation is null || _stop!.LearnsHeldOut)
+        var traffic = Parts.Traffic.Take();
+        var own = traffic.First(entry => entry.Worker == _context.Worker.Id.Value && entry.Channel == Parts.Channel.Endpoint.Channel.Value);
+        var result = new RoundResult
         {
-            return;
-        }
-
-        _trainer!.Load(Model);
-        var score = await _context.Compute.RunAsync(
-            _context.Training.Threads,
-            () => _trainer.Evaluate(_evaluation, _context.Floor, cancellationToken),
-            cancellationToken
-        );
-        _result = _result!.With(score, _context.Description);
+            Round = terms.Round,
+            Outcome = hasQuorum ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
+            TrainingLoss = collected.TrainingLoss,
+            Norm = ParameterMath.Norm(Parts.Model.Weights),
+            Epsilon = _run.EpsilonWithRound(hasQuorum),
+            Samples = collected.Samples,
+            Seconds = _context.Time.GetElapsedTime(start).TotalSeconds,
+            BytesUp = own.Received,
+            BytesDown = own.Sent,
+            UpdateBytes = collected.UpdateBytes,
+            ModelBytes = collected.ModelBytes,
+            Base = terms.Base,
+            Model = Parts.Model.Hash,
+            StepExponent = terms.Step.Exponent,
+            WeightLimit = terms.Step.WeightLimit,
+            Verdicts = _context.Replay?.Round(terms.Round) is { Outcome: RoundOutcome.NoQuorum } script
+                ? script.Verdicts
+                : UnheardWorkers.AddTo(collected.Verdicts(Parts.Inbox.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
+        };
+        return Parts.Costs.AddTo(result, HasBegun ? _run.Rounds[^1] : null, traffic, _run.Rounds.Seconds);
     }
 
-    // Trainers score the model that they are about to train, which is the result of the previous round.
-    private async Task ScoreFormerAsync(int number, CancellationToken isOver)
-    {
-        if (_scores is null || _stop!.LearnsHeldOut || await _scores.GatherAsync(_run, number, isOver) is not { } score)
-        {
-            return;
-        }
+    private async Task EvaluateAsync(CancellationToken cancellationToken) =>
+        _round = Round with { Result = await Parts.Evaluator.ScoreAsync(Round.Result, cancellationToken) };
 
-        if (_rounds.Completed == 0)
-        {
-            _start.Take(score);
-        }
-
-        if (_rounds.Count > 0)
-        {
-            _rounds[^1] = _rounds[^1].With(score, _context.Description);
-            ReportScore();
-        }
-    }
-
-    private void ReportScore() => _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1] with { Start = _start.Score });
-
-    private async Task ScoreLastAsync(CancellationToken cancellationToken)
-    {
-        if (_scores is null || LacksSums || _stop!.LearnsHeldOut || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
-        {
-            return;
-        }
-
-        var outgoing = _writer!.Next(_model!, _modelHash);
-        var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
-        var needed = Method.TimeToScore(Rounds.Deadline);
-        var wait = needed > s_lastScore ? needed : s_lastScore;
-        if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
-        {
-            _rounds[^1] = _rounds[^1].With(score, _context.Description);
-            await SaveAsync(_rounds[^1], [], cancellationToken);
-            ReportScore();
-        }
-    }
-
-    // The next model is sent while this round is being stored. The channel holds back its last piece until then, so that no worker acts on
-    // a round that a crash would undo.
     private Task CommitAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("round-aggregated");
-        var round = _result!;
-        var forgotten = Forget(_collected!, _isValid).ToList();
-        var traced = _trace;
-        if (_rounds.Count > 0)
-        {
-            _rounds[^1] = _rounds[^1].AsFormer();
-            forgotten.AddRange(_scores is null && _stop!.Reopened != _rounds.Count ? [] : [_checkpoints.Again(_rounds[^1])]);
-        }
-
-        _rounds.Add(round);
-        _stop!.Judge(isStored: false);
-        _committing = Task.Run(WriteAsync, CancellationToken.None);
+        Parts.Checkpoints.Commit(Round, Forget(Round.Collected, Round.HasQuorum), cancellationToken);
         return Task.CompletedTask;
-
-        async Task WriteAsync()
-        {
-            await SaveAsync(round, forgotten, cancellationToken);
-            traced?.Dispose();
-            _context.Observer.RoundEnded(_context.Worker.Id, round with { Start = _start.Score });
-            await _context.LearnedAsync(cancellationToken);
-        }
-    }
-
-    private async Task SaveAsync(RoundResult? round, IEnumerable<State.StateChange> also, CancellationToken cancellationToken)
-    {
-        var blob = await StoreAsync(_step!.Keep(_model!));
-        var held = _writer!.Held is { } set ? await StoreAsync(set) : null;
-        CrashPoint.Reach("model-stored");
-        var checkpoint = new Checkpoint
-        {
-            Run = _run,
-            Round = _rounds.Count,
-            Blob = blob,
-            Held = held,
-            Samples = new(Samples, StringComparer.Ordinal),
-            Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null,
-            Failures = _failures,
-            Start = _start.Score,
-            Module = _module,
-            Stop = _stop!.Stored(blob),
-            LastRounds = _stop.Last,
-        };
-        await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
-
-        async Task<string> StoreAsync(ParameterSet values) =>
-            await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, values), cancellationToken);
-    }
-
-    private async Task ReturnToBestAsync(CancellationToken cancellationToken)
-    {
-        if (HasFailed)
-        {
-            return;
-        }
-
-        if (_stop!.LearnsHeldOut)
-        {
-            _stop.KeepBestScores();
-        }
-        else if (await _stop.ChooseAsync(cancellationToken) is { } best)
-        {
-            _model = Server.Resume(best);
-        }
-        else
-        {
-            return;
-        }
-
-        await SaveAsync(_rounds[^1], [], cancellationToken);
-        ReportScore();
-    }
-
-    private async Task ScoreSitesAsync(CancellationToken cancellationToken)
-    {
-        if (
-            _rounds is [.., { EvaluationRows: not null } last]
-            && _evaluation is { Parts.Count: > 1 }
-            && (_stop!.LearnsHeldOut ? await _stop.BestAsync(cancellationToken) : _model) is { } scored
-        )
-        {
-            _trainer!.Load(scored.Values[.._trainer.Layout.Length]);
-            _rounds[^1] = await _context.Compute.RunAsync(
-                _context.Training.Threads,
-                () => SiteScores.AddTo(last, _trainer, _evaluation, cancellationToken),
-                cancellationToken
-            );
-        }
     }
 
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
-        await _committing;
-        await ScoreLastAsync(cancellationToken);
-        await ReturnToBestAsync(cancellationToken);
-        await ScoreSitesAsync(cancellationToken);
-        await _context.FlushStateAsync();
-        var divergence = _rounds.Count == 0 ? null : Divergence.Of(_context, _rounds[^1], _evaluation);
-        var hasFailed = HasFailed || (_rounds is [.., var last] && Divergence.FailureOf(_context, last, _evaluation) is not null);
-        var reason =
-            hasFailed
-                ? divergence
-                    ?? (
-                        LacksSums ? $"the model needs the sums of each round, but round {_rounds.Count} ended {Shortage}"
-                        : IsGivenUp ? $"{_failures} rounds in a row ended {Shortage}"
-                        : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
-                    )
-            : _budget is not null && _rounds.Count < Rounds.Count
-                ? $"the privacy budget allows no further round: ε is {_budget.EpsilonOf(_budget.ReleasesOf(_rounds)):0.###} "
-                    + $"of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
-            : _stop!.Reason;
-        var all = await _rounds.AllAsync(cancellationToken);
-        IReadOnlyList<string> doubts =
-            hasFailed ? []
-            : divergence is not null ? [divergence]
-            :
-            [
-                .. UncountedWorkers.Doubts(_context, all),
-                .. RoundCosts.Doubts(all),
-                .. ModelDoubts.Of(_context, HasBegun ? _rounds[^1] : null, _start.Score),
-            ];
-        var state = hasFailed ? "failed" : "completed";
-        var end = Server.Travel == _trainer!.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
-        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, TopModel.ExporterOf(_context.Job, _trainer, end))
+        await Parts.Checkpoints.Committed;
+        if (await Parts.Evaluator.ScoreLastAsync(StepOf, cancellationToken))
         {
-            Description = LastRounds.Mark(_context.Description, _stop!.Last),
-            Data = _context.Data,
-            Doubts = doubts,
-            HasDiverged = hasFailed && divergence is not null,
-            Delays = RoundDelays.Of(_context, all),
-            Start = _start.Score,
-            Importance = _ownUpdates?.ImportanceOf(_context.Description),
-        };
+            await SaveLastScoreAsync(cancellationToken);
+        }
+
+        await ReturnToBestAsync(cancellationToken);
+        await Parts.Evaluator.ScoreSitesAsync(cancellationToken);
+        await _context.FlushStateAsync();
+        var all = await _run.Rounds.AllAsync(cancellationToken);
+        var outcome = JobOutcome.Of(_context, _run, Parts.Stop, Parts.Evaluator, all, () => Shortage);
+        var ended = EndOf(outcome, all);
         _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
-        var result = Method.RunsUserCode && !hasFailed ? ModelWriter.Encode(UpdateCodec.Plain, end) : default;
-        await BroadcastEndAsync(new EndHead(_run, state, reason), result, cancellationToken);
-        if (hasFailed)
+        var result = _context.Job.Method.RunsUserCode && !outcome.HasFailed ? ModelWriter.Encode(UpdateCodec.Plain, ended.Model) : default;
+        await BroadcastEndAsync(new EndHead(_run.Id, outcome.State, outcome.Reason), result, cancellationToken);
+        if (outcome.HasFailed)
         {
-            throw new JobFailedException(
-                divergence
-                    ?? $"{reason}. Look at the verdicts, then lower rounds.quorum, raise rounds.deadline or repair the workers, and go on with --resume."
-            );
+            throw new JobFailedException(outcome.Error);
         }
+    }
+
+    private async Task ReturnToBestAsync(CancellationToken cancellationToken)
+    {
+        if (_run.HasFailed)
+        {
+            return;
+        }
+
+        if (Parts.Stop.LearnsHeldOut)
+        {
+            Parts.Stop.KeepBestScores();
+            await SaveLastScoreAsync(cancellationToken);
+        }
+        else if (await Parts.Stop.ChooseAsync(cancellationToken) is { } best)
+        {
+            Parts.Model.Restore(best);
+            await SaveLastScoreAsync(cancellationToken);
+        }
+    }
+
+    private async Task SaveLastScoreAsync(CancellationToken cancellationToken)
+    {
+        await Parts.Checkpoints.SaveLastAsync(cancellationToken);
+        Parts.Evaluator.ReportScore();
+    }
+
+    private JobEnd EndOf(JobOutcome outcome, IReadOnlyList<RoundResult> all)
+    {
+        var (result, exporter) = Parts.Model.Export();
+        return new(_run.Id, outcome.State, ModelDoubts.After(outcome.Reason, outcome.Doubts), all, result, exporter)
+        {
+            Description = LastRounds.Mark(_context.Description, Parts.Stop.Last),
+            Data = _context.Data,
+            Doubts = outcome.Doubts,
+            HasDiverged = outcome.HasDiverged,
+            Delays = RoundDelays.Of(_context, all),
+            Start = Parts.Evaluator.Start,
+            Importance = Parts.Model.Importance(),
+        };
     }
 
     // Offline workers learn of the end from the job's retained state.
@@ -615,7 +376,7 @@ internal abstract class TopAggregator : IRole
         var message = new Message
         {
             Kind = MessageKind.End,
-            Round = _rounds.Count,
+            Round = _run.Rounds.Count,
             Head = head,
         };
         return Farewell.SendAsync(
@@ -623,10 +384,10 @@ internal abstract class TopAggregator : IRole
             _context.Time,
             async token =>
             {
-                var receivers = result.IsEmpty ? _cohort.Count : Math.Max(_cohort.Count, _channel!.Peers.Count);
-                await _channel!.BroadcastAsync(message with { Body = result }, receivers, token);
+                var receivers = result.IsEmpty ? _cohort.Count : Math.Max(_cohort.Count, Parts.Channel.Peers.Count);
+                await Parts.Channel.BroadcastAsync(message with { Body = result }, receivers, token);
                 await EndCoordinationAsync(message, token);
-                await _channel.LeaveAsync(token);
+                await Parts.Channel.LeaveAsync(token);
             },
             cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have received the end of the job: {cause}"),
             cancellationToken

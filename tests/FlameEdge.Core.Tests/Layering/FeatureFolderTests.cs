@@ -38,7 +38,7 @@ public partial class FeatureFolderTests
     // File, feature, and why it has to be so.
     private static readonly Dictionary<(string File, string Feature), string> s_exceptions = new()
     {
-        [("TopAggregator", "Privacy")] = "a budget ends the job and stands in each round's result",
+        [("RunProgress", "Privacy")] = "a budget ends the job and stands in each round's result",
         [("ServerStep", "Privacy")] = "adds the noise where the mean is made",
         [("UpdateIntake", "Privacy")] = "bounds an update while it is added",
         [("UpdateStore", "Sampling")] = "a stored update keeps its form",
