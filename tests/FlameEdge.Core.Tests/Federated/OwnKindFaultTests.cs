@@ -61,6 +61,33 @@ public class OwnKindFaultTests
             roles.AddOptimizer("odd", (_, _) => new Optimizer(() => value == 0 ? throw new InvalidOperationException("tired") : value))
         );
 
+    [Theory]
+    [InlineData("", """, "optimizer": { "kind": "odd" } """)]
+    [InlineData(""", "selector": { "kind": "odd" } """, "")]
+    public async Task An_aggregator_disposes_its_model_if_a_kind_fails_while_it_opens(string ofChannel, string ofJob)
+    {
+        var roles = StandardRoles.Catalog();
+
+        // The job's reader creates each kind once, to check its settings.
+        var isRead = false;
+        roles.AddOptimizer("odd", (_, _) => isRead ? throw new InvalidOperationException("tired") : new Optimizer(() => 1));
+        roles.AddSelector("odd", (_, _) => isRead ? throw new InvalidOperationException("tired") : new Chooser(all => all));
+        var plan = PlanOf(ofChannel, ofJob, roles);
+        isRead = true;
+        var disposals = 0;
+        var job = new InMemoryJob(plan)
+        {
+            Roles = roles,
+            Workers = [.. plan.Workers.Where(plan.IsTop).Select(worker => worker.Id)],
+            Engine = new SoftmaxEngine { OnDisposed = () => disposals++ },
+        };
+
+        var error = await Assert.ThrowsAnyAsync<FlameEdgeException>(() => job.RunAsync(TestContext.Current.CancellationToken));
+
+        Assert.Contains("'odd' failed with InvalidOperationException: tired", error.Message, StringComparison.Ordinal);
+        Assert.Equal(1, disposals);
+    }
+
     [Fact]
     public async Task A_job_stops_while_a_robust_rule_hangs()
     {
@@ -149,6 +176,17 @@ public class OwnKindFaultTests
 
     private static Task RunAsync(string ofChannel, string ofJob, Action<RoleCatalog> add, CancellationToken cancellationToken)
     {
+        var roles = StandardRoles.Catalog();
+        add(roles);
+        return new InMemoryJob(PlanOf(ofChannel, ofJob, roles))
+        {
+            Roles = roles,
+            Load = _ => new("rows", [2], 2, new float[] { 0, 1, 1, 0 }, new[] { 0, 1 }),
+        }.RunAsync(cancellationToken);
+    }
+
+    private static JobPlan PlanOf(string ofChannel, string ofJob, RoleCatalog roles)
+    {
         var text = $$"""
             { "job": "own", "backend": "memory", "model": { "kind": "softmax", "input": [2], "classes": 2 },
               "training": { "learningRate": 0.5 }, "rounds": { "count": 3, "quorum": 1 },
@@ -156,8 +194,6 @@ public class OwnKindFaultTests
                 "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] {{ofChannel}} } ] },
               "datasets": [ { "name": "a", "path": "a.csv" }, { "name": "b", "path": "b.csv" } ] {{ofJob}} }
             """;
-        var roles = StandardRoles.Catalog();
-        add(roles);
         var found = new SpecProblems();
         var job = JobReader.Read(
             JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), "job.json", found)!,
@@ -168,11 +204,7 @@ public class OwnKindFaultTests
             found
         ); // not null: it is JSON
         Assert.Empty(found.All);
-        return new InMemoryJob(Expansion.Expand(job!))
-        {
-            Roles = roles,
-            Load = _ => new("rows", [2], 2, new float[] { 0, 1, 1, 0 }, new[] { 0, 1 }),
-        }.RunAsync(cancellationToken); // not null: nothing was found
+        return Expansion.Expand(job!); // not null: nothing was found
     }
 
     private sealed class Chooser(Func<IReadOnlyList<Candidate>, IReadOnlyList<Candidate>> choose) : ISelector
