@@ -29,7 +29,7 @@ internal sealed class SynchronousAggregator(RoleContext context) : TopAggregator
             ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {_expected} workers)"
             : $"without a quorum of {Quorum} of {_expected}";
 
-    private Collectors Opened => _collectors ?? throw new InvalidOperationException("the step 'initialize' has not run");
+    private Collectors Opened => StepOrder.After("initialize", _collectors);
 
     private RoundSpec Rounds => Context.Job.Rounds;
 

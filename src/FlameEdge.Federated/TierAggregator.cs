@@ -49,11 +49,11 @@ internal abstract class TierAggregator : IRole
 
     private protected RoundSpec Rounds => _context.Job.Rounds;
 
-    private LowerTier Below => _lower ?? throw new InvalidOperationException("the step 'initialize' has not run");
+    private LowerTier Below => StepOrder.After("initialize", _lower);
 
-    private UpperTier Above => _upper ?? throw new InvalidOperationException("the step 'initialize' has not run");
+    private UpperTier Above => StepOrder.After("initialize", _upper);
 
-    private TierRound Round => _round ?? throw new InvalidOperationException("the step 'fetch' has not run");
+    private TierRound Round => StepOrder.After("fetch", _round);
 
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
@@ -152,7 +152,7 @@ internal abstract class TierAggregator : IRole
         // An abstention is not repeated: the replica may have trainers by now.
         if (await Outbox.FindAsync(asked.Head, asked.Round, cancellationToken) is { Entry.IsAbstention: false } known)
         {
-            _round = new(asked, known);
+            _round = new(asked, new(known.Entry, known.Body));
             return Flow.Next;
         }
 
@@ -172,7 +172,7 @@ internal abstract class TierAggregator : IRole
                 return Flow.Again;
             }
 
-            _round = new(asked, kept);
+            _round = new(asked, new(kept.Entry, kept.Body));
             return Flow.Next;
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
@@ -232,7 +232,7 @@ internal abstract class TierAggregator : IRole
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
         var asked = Round.Request;
-        var (entry, body) = Round.Update ?? throw new InvalidOperationException("the step 'aggregate' has not run");
+        var (entry, body) = StepOrder.After("aggregate", Round.Update);
         if (
             !await Sender.SendAsync(
                 asked.From,
@@ -289,5 +289,7 @@ internal abstract class TierAggregator : IRole
     private sealed record UpperTier(IChannel Channel, ModelReader Reader, UpdateWriter Writer, UpdateSender Sender, ModelFeed Feed);
 
     /// <param name="Update">The group's stored result; null until it is collected.</param>
-    private sealed record TierRound(ModelRequest Request, (OutboxEntry Entry, ReadOnlySequence<byte> Body)? Update = null);
+    private sealed record TierRound(ModelRequest Request, GroupUpdate? Update = null);
+
+    private sealed record GroupUpdate(OutboxEntry Entry, ReadOnlySequence<byte> Body);
 }

@@ -41,9 +41,9 @@ internal abstract class TopAggregator : IRole
     /// <summary>True if at least one round has ended, in this process or before a restart.</summary>
     private protected bool HasBegun => _run.Rounds.Count > 0;
 
-    private TopParts Parts => _parts ?? throw new InvalidOperationException("the step 'initialize' has not run");
+    private TopParts Parts => StepOrder.After("initialize", _parts);
 
-    private AggregatedRound Round => _round ?? throw new InvalidOperationException("the step 'aggregate' has not run");
+    private AggregatedRound Round => StepOrder.After("aggregate", _round);
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
