@@ -18,28 +18,27 @@ namespace FlameEdge.Federated;
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1</seealso>
 internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
-    private ChannelInbox? _inbox;
-    private BufferSettings? _settings;
-    private BufferedCollector? _collector;
-    private FedBuff? _buffer;
+    private OpenBuffer? _open;
 
-    private protected override IReadOnlyList<WorkerId> Cohort => [.. Context.CohortOf(_inbox!.Source).Select(worker => worker.Id)];
+    private protected override IReadOnlyList<WorkerId> Cohort => [.. Context.CohortOf(Opened.Inbox.Source).Select(worker => worker.Id)];
 
     private protected override Dictionary<string, long> Samples { get; } = new(StringComparer.Ordinal);
 
-    private protected override Dictionary<string, long>? Taken => _collector!.Intake.Taken;
+    private protected override Dictionary<string, long>? Taken => Opened.Collector.Intake.Taken;
 
     private protected override bool EndsSends => false;
 
-    private protected override string Shortage => $"before {_settings!.Goal} updates had come";
+    private protected override string Shortage => $"before {Opened.Settings.Goal} updates had come";
+
+    private OpenBuffer Opened => StepOrder.After("initialize", _open);
 
     private protected override bool CanStillSucceed(CollectedRound collected) => collected.Unrefused > 0;
 
     public override async ValueTask DisposeAsync()
     {
-        if (_collector is not null)
+        if (_open is not null)
         {
-            await _collector.DisposeAsync();
+            await _open.Collector.DisposeAsync();
         }
 
         await base.DisposeAsync();
@@ -55,23 +54,22 @@ internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregato
             );
         }
 
-        _inbox = inbox;
-        _settings = BufferSettings.Of(Context.Role, Cohort.Count);
-        _collector = new BufferedCollector(Context, inbox, _settings, cancellationToken);
-        _buffer = Server.Buffer(_settings.Goal, _settings.MaxStaleness);
+        var settings = BufferSettings.Of(Context.Role, Context.CohortOf(inbox.Source).Count);
+        var buffer = Server.Buffer(settings.Goal, settings.MaxStaleness);
+        _open = new(inbox, settings, buffer, new BufferedCollector(Context, inbox, settings, cancellationToken));
     }
 
     private protected override async Task WaitForCohortAsync(CancellationToken cancellationToken)
     {
         // One trainer is enough to start, because asynchronous workers do not wait for each other.
-        await _collector!.JoinAsync(cancellationToken);
-        await _inbox!.WaitForAnyAsync(Context.Job.Rounds.Patience, cancellationToken);
+        await Opened.Collector.JoinAsync(cancellationToken);
+        await Opened.Inbox.WaitForAnyAsync(Context.Job.Rounds.Patience, cancellationToken);
     }
 
     private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) =>
-        _collector!.EndAsync(end, cancellationToken);
+        Opened.Collector.EndAsync(end, cancellationToken);
 
-    private protected override void AddEarlierRound(RoundResult round) => _collector!.Intake.RecordBase(round.Round, round.Base);
+    private protected override void AddEarlierRound(RoundResult round) => Opened.Collector.Intake.RecordBase(round.Round, round.Base);
 
     private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
         RoundTerms terms,
@@ -83,9 +81,10 @@ internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregato
     {
         // Sends continue after the step ends, so the previous step must be stored first.
         await committed;
-        _buffer!.Restore(terms.Round - 1, _buffer.Count);
-        var collected = await _collector!.CollectAsync(terms, model, _buffer, layout, Cohort, CancellationToken.None, cancellationToken);
-        return (collected, _buffer.Count == _settings!.Goal);
+        var (_, settings, buffer, collector) = Opened;
+        buffer.Restore(terms.Round - 1, buffer.Count);
+        var collected = await collector.CollectAsync(terms, model, buffer, layout, Cohort, CancellationToken.None, cancellationToken);
+        return (collected, buffer.Count == settings.Goal);
     }
 
     private protected override Task StepAsync(
@@ -96,14 +95,16 @@ internal sealed class AsynchronousAggregator(RoleContext context) : TopAggregato
     )
     {
         model.Values.CopyTo(next.Values);
-        _buffer!.Step(next.Values);
+        Opened.Buffer.Step(next.Values);
         return Task.CompletedTask;
     }
 
     // Buffered updates stay in the stored state and in the buffer until they are part of a model.
     private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) =>
-        isEnough ? _collector!.Intake.Forget(collected) : [];
+        isEnough ? Opened.Collector.Intake.Forget(collected) : [];
 
     // There is no exact sum here, but the largest allowed value still limits which updates are accepted.
     private protected override SumStep StepOf(int round) => SumStep.For(1, (float)Context.Job.Rounds.LargestValue);
+
+    private sealed record OpenBuffer(ChannelInbox Inbox, BufferSettings Settings, FedBuff Buffer, BufferedCollector Collector);
 }

@@ -27,12 +27,17 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
 
     // Older models are forgotten, even if no staleness limit is set.
     private const int RememberedBases = 1000;
-    private BufferSettings? _settings;
-    private BufferedCollector? _collector;
+    private OpenGroup? _open;
+
+    // The first model of a run gives the size of the buffer.
     private FedBuff? _buffer;
     private string _run = string.Empty;
 
     private protected override int EndReceiverCount => Inbox.Present.Count;
+
+    private BufferSettings Settings => StepOrder.After("initialize", _open).Settings;
+
+    private BufferedCollector Collector => StepOrder.After("initialize", _open).Collector;
 
     private IReadOnlyList<WorkerId> Cohort => [.. Context.CohortOf(Lower).Select(worker => worker.Id)];
 
@@ -46,22 +51,22 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
     {
         // Aggregators that share a group share its trainers.
         var equals = Context.Plan.Members(Lower.Endpoint.Channel, Lower.Endpoint.Group, Context.Worker.Role).Count;
-        _settings = BufferSettings.Of(Context.Role, (Cohort.Count + equals - 1) / Math.Max(1, equals));
-        _collector = new BufferedCollector(Context, Inbox, _settings, cancellationToken);
+        var settings = BufferSettings.Of(Context.Role, (Cohort.Count + equals - 1) / Math.Max(1, equals));
+        _open = new(settings, new BufferedCollector(Context, Inbox, settings, cancellationToken));
     }
 
-    private protected override ValueTask CloseAsync() => _collector?.DisposeAsync() ?? ValueTask.CompletedTask;
+    private protected override ValueTask CloseAsync() => _open?.Collector.DisposeAsync() ?? ValueTask.CompletedTask;
 
     // One worker is enough to begin with.
     private protected override async Task<long> GatherGroupAsync(CancellationToken cancellationToken)
     {
-        await _collector!.JoinAsync(cancellationToken);
+        await Collector.JoinAsync(cancellationToken);
         await Lower.JoinAsync(new PeerCard(0), cancellationToken);
         await Inbox.WaitForAnyAsync(Rounds.Patience, cancellationToken);
         return Inbox.Present.Values.Sum(peer => peer.Card.Samples);
     }
 
-    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
+    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => Collector.OpenAsync(cancellationToken);
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
         ModelRequest request,
@@ -72,22 +77,22 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
         var head = request.Head;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body)
             ?? throw new PayloadException("a whole model was sent in place of a change"); // Such a codec is refused above.
-        await BeginAsync(head, round, layout, cancellationToken);
+        var buffer = await BeginAsync(head, round, layout, cancellationToken);
         var terms = new RoundTerms(head.Run, round, head.Base, head.Step, head.Ticket, head.Plan) { Traceparent = head.Traceparent };
-        var collected = await _collector!.CollectAsync(
+        var collected = await Collector.CollectAsync(
             terms,
             HandDown(request, layout),
-            _buffer!,
+            buffer,
             layout,
             Cohort,
             Feed.Superseded,
             cancellationToken
         );
-        return await KeepAsync(request, collected, layout, cancellationToken);
+        return await KeepAsync(request, collected, buffer, layout, cancellationToken);
     }
 
     // Stores the model's hash before the workers get the model, so that their updates are recognised after a crash.
-    private async Task BeginAsync(ModelHead head, int round, ParameterLayout layout, CancellationToken cancellationToken)
+    private async Task<FedBuff> BeginAsync(ModelHead head, int round, ParameterLayout layout, CancellationToken cancellationToken)
     {
         if (_run != head.Run)
         {
@@ -96,19 +101,20 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
             var stored = await Context.State.ReadAsync(Collection, Context.Worker.Id.Value, cancellationToken) is { } json
                 ? FederatedJson.Read(json, FederatedJson.Default.MiddleAggregatorState)
                 : null;
-            _collector!.Restart(stored?.Run == _run ? stored : new() { Run = _run });
+            Collector.Restart(stored?.Run == _run ? stored : new() { Run = _run });
         }
 
         // This aggregator has no model library, so it cannot identify running statistics. The staleness factor weighs those too.
         if (_buffer is null)
         {
             var plain = ParameterLayout.Of([("values", [layout.Length], ParameterKind.Trainable)]);
-            _buffer = new FedBuff(plain, new FedAvg(plain, 1), _settings!.Goal, _settings.MaxStaleness);
+            _buffer = new FedBuff(plain, new FedAvg(plain, 1), Settings.Goal, Settings.MaxStaleness);
         }
 
         _buffer.Restore(round - 1, _buffer.Count);
-        _collector!.Intake.RecordBase(round, head.Base);
-        await Context.State.CommitAsync([Change(_collector.Intake.Consumed)], cancellationToken);
+        Collector.Intake.RecordBase(round, head.Base);
+        await Context.State.CommitAsync([Change(Collector.Intake.Consumed)], cancellationToken);
+        return _buffer;
     }
 
     // The received model is forwarded unchanged if both tiers use the same codec.
@@ -130,11 +136,12 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
     private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(
         ModelRequest request,
         CollectedRound collected,
+        FedBuff buffer,
         ParameterLayout layout,
         CancellationToken cancellationToken
     )
     {
-        var isFull = _buffer!.Count == _settings!.Goal;
+        var isFull = buffer.Count == Settings.Goal;
         var verdicts = collected
             .Verdicts(Inbox.Present.Keys.ToHashSet(), Rounds.Deadline)
             .Where(verdict => verdict.Verdict != Verdict.NotSelected)
@@ -159,9 +166,9 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
         }
 
         var change = new ParameterSet(layout);
-        _buffer.Step(change.Values);
-        _collector!.Intake.Consume();
-        StateChange[] also = [.. _collector.Intake.Forget(collected), Change(_collector.Intake.Consumed)];
+        buffer.Step(change.Values);
+        Collector.Intake.Consume();
+        StateChange[] also = [.. Collector.Intake.Forget(collected), Change(Collector.Intake.Consumed)];
         var kept = await Writer.KeepAsync(collected.Terms.Round, head, change, verdicts, also, cancellationToken);
         CrashPoint.Reach("middle-kept");
         return kept;
@@ -169,8 +176,8 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
 
     private StateChange Change(IReadOnlyDictionary<string, long> consumed)
     {
-        var remembered = Math.Min(_settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
-        var bases = _collector!.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
+        var remembered = Math.Min(Settings.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
+        var bases = Collector.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
         var state = new MiddleAggregatorState
         {
             Run = _run,
@@ -179,6 +186,8 @@ internal sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAg
         };
         return new(Collection, Context.Worker.Id.Value, FederatedJson.Write(state, FederatedJson.Default.MiddleAggregatorState));
     }
+
+    private sealed record OpenGroup(BufferSettings Settings, BufferedCollector Collector);
 }
 
 /// <summary>The stored state of an asynchronous middle aggregator.</summary>

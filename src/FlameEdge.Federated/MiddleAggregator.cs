@@ -19,11 +19,12 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
 {
     // The group gets this share of the upper deadline. The rest is for the upload.
     private const double ShareOfDeadline = 0.8;
-    private RoundCollector? _collector;
-    private IRoundCollector? _rounds;
+    private Collectors? _open;
     private IReadOnlyList<WorkerId> _cohort = [];
 
     private protected override int EndReceiverCount => _cohort.Count;
+
+    private Collectors Opened => StepOrder.After("initialize", _open);
 
     // A robust rule may need more than the job's quorum.
     private int QuorumOf(CollectedRound collected) => Math.Max(MinimumAfter(collected.Hostile), Rounds.QuorumOf(collected.Expected));
@@ -32,23 +33,25 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
 
     private protected override void Open(CancellationToken cancellationToken)
     {
-        _collector = new RoundCollector(Context, Inbox);
-        _rounds = Features.CollectorOf(Context, Inbox, _collector);
-        _cohort = _collector.Members.All;
+        // Two steps, so that the plain collector is disposed even if a feature fails.
+        var plain = new RoundCollector(Context, Inbox);
+        _open = new(plain, plain);
+        _open = _open with { Active = Features.CollectorOf(Context, Inbox, plain) };
+        _cohort = plain.Members.All;
     }
 
-    private protected override ValueTask CloseAsync() => _collector?.DisposeAsync() ?? ValueTask.CompletedTask;
+    private protected override ValueTask CloseAsync() => _open?.Plain.DisposeAsync() ?? ValueTask.CompletedTask;
 
     private protected override async Task<long> GatherGroupAsync(CancellationToken cancellationToken)
     {
         await Lower.JoinAsync(new PeerCard(0), cancellationToken);
-        await _collector!.WaitForCohortAsync(Rounds.Gathering, Rounds.Patience, cancellationToken);
-        return _collector.Members.Samples.Values.Sum();
+        await Opened.Plain.WaitForCohortAsync(Rounds.Gathering, Rounds.Patience, cancellationToken);
+        return Opened.Plain.Members.Samples.Values.Sum();
     }
 
-    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
+    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => Opened.Plain.OpenAsync(cancellationToken);
 
-    private protected override void OnVerdict(int round, VerdictHead verdict) => _collector!.PassOn(round, verdict);
+    private protected override void OnVerdict(int round, VerdictHead verdict) => Opened.Plain.PassOn(round, verdict);
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
         ModelRequest request,
@@ -58,7 +61,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
         var round = request.Round;
         var head = request.Head;
         using var both = CancellationTokenSource.CreateLinkedTokenSource(Feed.Superseded, cancellationToken);
-        _cohort = _collector!.Members.All;
+        _cohort = Opened.Plain.Members.All;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body);
         if (layout is null || HandDown(head, request.Arrived.Message.Body, layout) is not { } model)
         {
@@ -79,7 +82,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
                 TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds))
                 - Context.Time.GetElapsedTime(request.ArrivedAt)
             ) * ShareOfDeadline;
-        var collected = await _rounds!.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
+        var collected = await Opened.Active.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
         _cohort = collected.Cohort;
         return await KeepAsync(collected, head.Base, deadline, update, cancellationToken);
     }
@@ -88,7 +91,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
     private SumStep StepOf(ModelHead head) =>
         head.Ticket == 0
             ? head.Step
-            : _collector!.Members.StepFor(_cohort.Count, head.LargestValue) with
+            : Opened.Plain.Members.StepFor(_cohort.Count, head.LargestValue) with
             {
                 Statistics = head.Step.Statistics,
             };
@@ -152,7 +155,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
             HasReport = true,
         };
         CrashPoint.Reach("middle-aggregated");
-        await Context.State.CommitAsync([.. _collector!.Learn(collected)], cancellationToken);
+        await Context.State.CommitAsync([.. Opened.Plain.Learn(collected)], cancellationToken);
         var kept = isValid
             ? await Writer.KeepAsync(
                 collected.Terms.Round,
@@ -163,7 +166,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
             )
             : (await Outbox.SaveAsync(collected.Terms.Round, head, default, verdicts, null, [], cancellationToken), default);
         CrashPoint.Reach("middle-kept");
-        await Context.State.CommitAsync([.. _collector.Forget(collected)], cancellationToken);
+        await Context.State.CommitAsync([.. Opened.Plain.Forget(collected)], cancellationToken);
         return kept;
     }
 
@@ -187,4 +190,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
 
         return new ParameterSet(layout, mean);
     }
+
+    /// <param name="Active">Runs the rounds: <paramref name="Plain"/>, unless a feature replaces it.</param>
+    private sealed record Collectors(RoundCollector Plain, IRoundCollector Active);
 }
