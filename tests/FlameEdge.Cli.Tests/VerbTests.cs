@@ -130,7 +130,7 @@ public class VerbTests : Tool
     [Fact]
     public async Task Validate_says_that_a_job_can_run()
     {
-        Write("job.yaml", SoundJob);
+        Write("job.yaml", $"{SoundJob}\nmodel: {{ kind: softmax }}");
 
         var (exit, output, _) = await RunAsync("job", "validate", Folder, "--set", "training.batchSize=all");
         var (_, json, _) = await RunAsync("job", "validate", Folder, "--format", "json");

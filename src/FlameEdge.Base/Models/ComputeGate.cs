@@ -13,6 +13,9 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     /// <summary>True to compute on the thread pool. That is cheaper than a new thread each time, but can delay connections.</summary>
     internal bool UsesPool { get; init; }
 
+    /// <summary>Called before each computation. A dry run ends its worker here.</summary>
+    internal Action? BeforeWork { get; init; }
+
     /// <summary>The number of threads at once.</summary>
     internal int Limit => _limit;
 
@@ -21,6 +24,7 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     /// <param name="cancellationToken">Cancels the wait.</param>
     public async Task<T> RunAsync<T>(int threads, Func<T> work, CancellationToken cancellationToken)
     {
+        BeforeWork?.Invoke();
         var taken = 0;
         try
         {

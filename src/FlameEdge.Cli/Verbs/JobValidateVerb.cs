@@ -29,7 +29,7 @@ internal static class JobValidateVerb
                     return Task.FromResult(ExitCode.BadJob);
                 }
 
-                var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines);
+                var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines) { Roles = parts.Roles };
                 using var progress = new WorkProgress(parsed.InvocationConfiguration.Error, parts.Time);
                 var code = check.Run(plan, progress, cancellationToken);
                 progress.Dispose();

@@ -107,11 +107,14 @@ internal static class ModelExportVerb
             throw new TopologyException("the texture of pictures needs the scale that a run has found; use the model.onnx of that run");
         }
 
-        var data = spec is { Input: not null, Classes: not null } ? null : DataCheck.Of(plan, progress, CancellationToken.None);
-        if ((spec.Input ?? data?.SampleShape) is not { } shape || (spec.Classes ?? data?.ClassCount) is not { } classes)
+        var run = new DryRun(plan, new(plan), [new OnnxEngine()], new(fetched: null), needsTwoClasses: false, share =>
+            progress.Report("checking", share)
+        );
+        var data = spec is { Input: not null, Classes: not null } ? null : run.Describe(CancellationToken.None);
+        if ((spec.Input ?? data?.SampleShape) is not { } shape || (spec.Classes ?? data?.Count) is not { } classes)
         {
-            throw data is { Faults: [var fault, ..] }
-                ? new DatasetException(fault.Message)
+            throw run.Faults is [var fault, ..]
+                ? fault.Error
                 : new TopologyException(
                     $"job '{plan.Job.Name}' does not give the model's shape, and its data is on the gateways: "
                         + $"add model.input{(spec.Classes is null ? " and model.classes" : "")}"

@@ -13,10 +13,12 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
 {
     /// <summary>Reads every dataset that a worker learns from, and the evaluation data.</summary>
     /// <param name="stored">The description of a run that has begun; null for a new run.</param>
+    /// <param name="parallelism">The number of datasets that are read at the same time.</param>
     public static async Task<DataSurvey> OfAsync(
         JobPlan plan,
         IDescribedDatasets datasets,
         DataDescription? stored,
+        int parallelism,
         CancellationToken cancellationToken
     )
     {
@@ -30,28 +32,49 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
         // The reports carry sums over the training rows, because a pool's files also contain held-out rows, and telemetry has no files.
         var isPartial = learned.Exists(dataset => dataset.HoldOut > 0 || dataset.Source is null);
         IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial || dataset.OffersScale });
-        foreach (
-            var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id)
-                ? all.Append(scored with { ReportsSums = SecretScale.IsOfEvaluation(plan) })
-                : all
-        )
+        if (EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id))
         {
-            try
+            all = all.Append(scored with { ReportsSums = SecretScale.IsOfEvaluation(plan) });
+        }
+
+        foreach (var batch in all.Chunk(parallelism))
+        {
+            foreach (
+                var (id, reading) in Array.ConvertAll(batch, dataset =>
+                    (dataset.Id, ReportAsync(plan, datasets, dataset, stored, cancellationToken))
+                )
+            )
             {
-                var ruled = dataset with { Rules = ReadingRules.OfSurvey(stored?.Rules ?? DataRules.Current) };
-                if (await datasets.SurveyAsync(ruled, cancellationToken) is { } report)
+                try
                 {
-                    var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
-                    shared = stored is null ? SecretScale.Withhold(plan, shared) : shared;
-                    reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(shared, plan.Job)));
+                    reports.AddRange(await reading is { } report ? [report] : []);
                 }
-            }
-            catch (DatasetException error)
-            {
-                faults.Add(dataset.Id, error.Message);
+                catch (DatasetException error)
+                {
+                    faults.Add(id, error.Message);
+                }
             }
         }
 
         return new(reports, faults);
+    }
+
+    private static async Task<SourceReport?> ReportAsync(
+        JobPlan plan,
+        IDescribedDatasets datasets,
+        DatasetSpec dataset,
+        DataDescription? stored,
+        CancellationToken cancellationToken
+    )
+    {
+        var ruled = dataset with { Rules = ReadingRules.OfSurvey(stored?.Rules ?? DataRules.Current) };
+        if (await datasets.SurveyAsync(ruled, cancellationToken) is not { } report)
+        {
+            return null;
+        }
+
+        var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
+        shared = stored is null ? SecretScale.Withhold(plan, shared) : shared;
+        return new(dataset.Id.Value, CanoeClasses.AddTo(shared, plan.Job));
     }
 }

@@ -18,6 +18,11 @@ internal sealed class JobData(JobSetup setup)
     private const int LinesShown = 16;
 
     private CommonScale? _scale;
+    private Dictionary<DatasetId, string> _faults = [];
+    private MergedData? _merged;
+
+    // The description of a run that has begun.
+    private DataDescription? _stored;
 
     /// <summary>The model that a new run starts from.</summary>
     public RunOrigin Origin { get; } =
@@ -38,11 +43,26 @@ internal sealed class JobData(JobSetup setup)
     /// <summary>The report on each dataset's content.</summary>
     public IReadOnlyList<SourceReport> Reports { get; private set; } = [];
 
+    /// <summary>The datasets that cannot be read or that contradict the others, with the reason.</summary>
+    public IReadOnlyDictionary<DatasetId, string> Faults => _faults;
+
     private bool IsDescribed { get; set; }
+
+    private DescriptionStore Store => new(setup.State, (setup.Plan.Top ?? setup.Plan.Workers[0]).Id.Value);
 
     /// <summary>Reads all datasets of the job and makes one description of them.</summary>
     /// <exception cref="DatasetException">The evaluation data cannot be read, or fewer workers are left than a round needs.</exception>
     public async Task AgreeAsync(CancellationToken cancellationToken)
+    {
+        await SurveyAsync(parallelism: 1, cancellationToken);
+        RequireQuorum();
+        await DescribeAsync(isPartial: false, cancellationToken);
+    }
+
+    /// <summary>The first step of <see cref="AgreeAsync"/>: reads the datasets, and merges their reports.</summary>
+    /// <param name="parallelism">The number of datasets that are read at the same time.</param>
+    /// <exception cref="DatasetException">All datasets contradict each other, or no column can be learned from.</exception>
+    public async Task SurveyAsync(int parallelism, CancellationToken cancellationToken)
     {
         if (setup.Datasets is not { } datasets)
         {
@@ -50,48 +70,78 @@ internal sealed class JobData(JobSetup setup)
         }
 
         IsSettled = true;
-        var store = new DescriptionStore(setup.State, (setup.Plan.Top ?? setup.Plan.Workers[0]).Id.Value);
-        if (await store.IsOlderAsync(cancellationToken))
+        if (await Store.IsOlderAsync(cancellationToken))
         {
             IsDescribed = true;
             return;
         }
 
-        var stored = await store.ReadAsync(cancellationToken) is { } json ? DescriptionStore.Parse(json) : null;
-        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, stored, cancellationToken);
-        var merged = survey.Reports.Count == 0 ? null : DescriptionMerge.Of(survey.Reports);
+        _stored = await Store.ReadAsync(cancellationToken) is { } json ? DescriptionStore.Parse(json) : null;
+        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, _stored, parallelism, cancellationToken);
         Reports = survey.Reports;
-        Exclude(survey.Faults, merged?.Refused ?? new Dictionary<string, string>(StringComparer.Ordinal));
-        if (merged is null)
+        _faults = new(survey.Faults);
+        _merged = Reports.Count == 0 ? null : DescriptionMerge.Of(Reports);
+        foreach (var (dataset, contradiction) in _merged?.Refused ?? new Dictionary<string, string>(StringComparer.Ordinal))
+        {
+            _faults.TryAdd(new(dataset), contradiction);
+        }
+    }
+
+    /// <summary>The second step: leaves out the workers whose datasets have faults.</summary>
+    /// <exception cref="DatasetException">The evaluation data cannot be read, or fewer workers are left than a round needs.</exception>
+    public void RequireQuorum()
+    {
+        var job = setup.Plan.Job;
+        if (job.Evaluation is { } evaluation && _faults.TryGetValue(evaluation, out var fault))
+        {
+            throw new DatasetException(fault);
+        }
+
+        var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
+        Absences = learners
+            .Where(worker => _faults.ContainsKey(worker.Dataset!.Value))
+            .ToDictionary(worker => worker.Id, worker => _faults[worker.Dataset!.Value]); // Not null: both were filtered above.
+        if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
+        {
+            var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
+            throw new DatasetException(ShortList.Of(distinct, FaultsShown, between: "; "));
+        }
+    }
+
+    /// <summary>The last step: makes the description, with the scale and the classes of the model file.</summary>
+    /// <param name="isPartial">True if a run would have more datasets than were read. What these could mend is then no fault.</param>
+    /// <exception cref="DatasetException">The data can only give a wrong model, or do not fit the model file.</exception>
+    public async Task DescribeAsync(bool isPartial, CancellationToken cancellationToken)
+    {
+        if (_merged is not { } merged || setup.Datasets is not { } datasets)
         {
             return;
         }
 
-        if (IgnoredColumns.Check([.. Reports.Select(static report => report.Report)], areAll: survey.Faults.Count == 0) is { } unknown)
+        var unread = _faults.Keys.Where(id => !merged.Refused.ContainsKey(id.Value)).ToList();
+        if (IgnoredColumns.Check([.. Reports.Select(static report => report.Report)], areAll: !isPartial && unread is []) is { } unknown)
         {
             setup.Observer.Say(unknown);
         }
 
-        if (stored is null && setup.NeedsTwoClasses)
+        if (_stored is null && setup.NeedsTwoClasses && !isPartial)
         {
             DataRefusals.RequireTwoClasses(merged.Description, Reports);
         }
 
-        var unreadable = survey
-            .Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
-            .ToHashSet(StringComparer.Ordinal);
-        Description = stored
+        var unreadable = unread.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? []).ToHashSet(StringComparer.Ordinal);
+        Description = _stored
             ?? await Origin.DescribeAsync(merged.Description, Reports, own =>
                 Scale(datasets).AddToAsync(own, unreadable, cancellationToken)
             );
         IsDescribed = true;
-        if (stored is null)
+        if (_stored is null && !isPartial)
         {
             DataRefusals.Check(setup.Plan.Job, Description, [.. Reports.Where(report => !merged.Refused.ContainsKey(report.From))]);
-            await store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
+            await Store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
         }
 
-        ReportSurvey(survey, merged);
+        ReportSurvey(merged);
     }
 
     /// <summary>Loads a dataset by the common description.</summary>
@@ -102,29 +152,9 @@ internal sealed class JobData(JobSetup setup)
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
 
-    private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
+    private void ReportSurvey(MergedData merged)
     {
-        var job = setup.Plan.Job;
-        string? FaultOf(DatasetId id) => faults.GetValueOrDefault(id) ?? refused.GetValueOrDefault(id.Value);
-        if (job.Evaluation is { } evaluation && FaultOf(evaluation) is { } fault)
-        {
-            throw new DatasetException(fault);
-        }
-
-        var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
-        Absences = learners
-            .Where(worker => FaultOf(worker.Dataset!.Value) is not null)
-            .ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Not null: both were filtered above.
-        if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
-        {
-            var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
-            throw new DatasetException(ShortList.Of(distinct, FaultsShown, between: "; "));
-        }
-    }
-
-    private void ReportSurvey(DataSurvey survey, MergedData merged)
-    {
-        var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // The caller has just set the description.
+        var lines = Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // The caller has just set the description.
         if (!(lines.Count <= LinesShown))
         {
             lines = [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
@@ -146,7 +176,7 @@ internal sealed class JobData(JobSetup setup)
             return;
         }
 
-        var reports = survey.Reports.ToLookup(static report => report.From, StringComparer.Ordinal);
+        var reports = Reports.ToLookup(static report => report.From, StringComparer.Ordinal);
         foreach (var worker in setup.Plan.Workers.Where(worker => worker.Dataset is not null && !Absences.ContainsKey(worker.Id)))
         {
             if (reports[worker.Dataset!.Value.Value].FirstOrDefault() is { } own)

@@ -30,6 +30,9 @@ internal sealed class JobRunner(JobSetup setup)
     /// <summary>The open channels of the workers of this process.</summary>
     public IEnumerable<IChannel> Channels => _open.Values.SelectMany(static channels => channels);
 
+    /// <summary>The job's data, as far as this process has read them.</summary>
+    public JobData Data => _data;
+
     /// <summary>Completes when all workers of this process have finished.</summary>
     /// <exception cref="InvalidOperationException">The setup has no engine.</exception>
     /// <exception cref="FlameEdgeException">The run fails because of the job, its data, its state, a peer or the broker.</exception>
@@ -166,7 +169,11 @@ internal sealed class JobRunner(JobSetup setup)
                 await PlaceAsync(channel, _plan, cancellationToken);
             }
 
-            var context = ContextOf(worker, channels, compute) with { Simulation = simulation, OwnLoop = loop };
+            var context = ContextOf(worker, WorkerEngine.Of(setup, worker), channels, compute) with
+            {
+                Simulation = simulation,
+                OwnLoop = loop,
+            };
             if (!_data.IsSettled && ModelSamples.Of(setup) is { } datasets)
             {
                 agreement = new DataAgreement(
@@ -187,8 +194,7 @@ internal sealed class JobRunner(JobSetup setup)
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }
 
-            context = await StartDoubts.AddToAsync(context, cancellationToken);
-            await RunRoleAsync(await WithOwnScaleAsync(context, cancellationToken), cancellationToken);
+            await RunRoleAsync(context, cancellationToken);
         }
         finally
         {
@@ -212,8 +218,10 @@ internal sealed class JobRunner(JobSetup setup)
             }
             : context;
 
-    private async Task RunRoleAsync(RoleContext context, CancellationToken cancellationToken)
+    /// <summary>Runs a worker's role to its end, on data that are agreed.</summary>
+    public async Task RunRoleAsync(RoleContext agreed, CancellationToken cancellationToken)
     {
+        var context = await WithOwnScaleAsync(await StartDoubts.AddToAsync(agreed, cancellationToken), cancellationToken);
         try
         {
             await using var messages = new MessageChannels(context, setup.Roles.Forms);
@@ -258,7 +266,9 @@ internal sealed class JobRunner(JobSetup setup)
         };
     }
 
-    private List<(IChannelBackend Backend, ChannelEndpoint Endpoint)> EndsOf(WorkerPlan worker) =>
+    /// <summary>A worker's end of each of its channels.</summary>
+    /// <exception cref="TopologyException">This run lacks a channel's backend.</exception>
+    public List<(IChannelBackend Backend, ChannelEndpoint Endpoint)> EndsOf(WorkerPlan worker) =>
         [
             .. setup
                 .Plan.Job.Graph.Channels.Where(spec => worker.Groups.ContainsKey(spec.Name))
@@ -302,14 +312,15 @@ internal sealed class JobRunner(JobSetup setup)
         return end with { Placement = placement, IsLeaf = worker.Groups.Count == 1 && placement.Count == 1 };
     }
 
-    private RoleContext ContextOf(WorkerPlan worker, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) =>
+    /// <summary>The context of a worker, with the data that this process has read.</summary>
+    public RoleContext ContextOf(WorkerPlan worker, IEngine engine, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) =>
         new()
         {
             Plan = _planOfRoles,
             LatestPlan = () => _plan,
             Worker = worker,
             Channels = channels,
-            Engine = EngineOf(worker),
+            Engine = engine,
             Training = setup.Plan.Job.TrainingOf(worker.Role),
             Compute = compute,
             LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
@@ -332,25 +343,6 @@ internal sealed class JobRunner(JobSetup setup)
             Lasting = setup.Lasting,
             LogLocally = line => setup.LogLocally(worker.Id, line),
         };
-
-    private IEngine EngineOf(WorkerPlan worker) =>
-        Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers
-            ? throw new TopologyException(
-                $"the runtime '{name}' learns classes only, and the job has {setup.Plan.Job.Training.PredictKey}; "
-                    + "set training.runtime to onnx"
-            )
-            : Chosen(worker);
-
-    private IEngine Chosen(WorkerPlan worker)
-    {
-        string[] names = [.. setup.Engines.Select(static engine => engine.Name)];
-        var runtime = setup.Plan.Job.RuntimeOf(worker.Role, names);
-        return setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
-            ?? throw new TopologyException(
-                $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", names)}. "
-                    + "Run the worker with a program that has it, or change training.runtime"
-            );
-    }
 
     // The incarnation does not come from the clock, which a gateway may lack. It exceeds both the stored number and the number that peers
     // have seen, in case the disk was wiped.

@@ -27,12 +27,18 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
     /// Creates the collector; null unless the job has secure aggregation and the workers below are clients. A middle aggregator's update is
     /// already a sum.
     /// </summary>
-    /// <exception cref="TopologyException">The run is a replay, in which sums cannot be unmasked.</exception>
+    /// <exception cref="TopologyException">The run is a replay, in which sums cannot be unmasked, or has too many workers.</exception>
     public static SecureCollector? For(RoleContext context, ChannelInbox inbox, RoundCollector plain)
     {
         var lower = context.Job.Graph.Roles.First(role => role.Name == inbox.Source.Endpoint.OtherRole);
-        return context.Job.SecureAggregation is not { } spec || !lower.IsDataConsumer ? null
-            : context.Replay is null ? new(context, inbox, plain, spec)
+        if (context.Job.SecureAggregation is not { } spec || !lower.IsDataConsumer)
+        {
+            return null;
+        }
+
+        RequireFew(context.Worker.Id, plain.Members.All);
+        return context.Replay is null
+            ? new(context, inbox, plain, spec)
             : throw new TopologyException(
                 "a job with secure aggregation cannot be replayed, because the aggregator cannot see single updates"
             );
@@ -51,13 +57,7 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
     {
         await model.Until;
         var cohort = plain.Members.All;
-        if (cohort.Count > byte.MaxValue)
-        {
-            throw new TopologyException(
-                $"{Self} has {cohort.Count} workers, but a secure sum allows at most {byte.MaxValue}: group them below middle aggregators"
-            );
-        }
-
+        RequireFew(Self, cohort);
         var attempt = new SecureAttempt(context, spec, terms, cohort, layout, context.Job.Rounds.QuorumOf(cohort.Count));
         await using var exchange = new SecureExchange(context, inbox, plain.Members, attempt, model, deadline, cancellationToken);
         await RunStepsAsync(attempt, exchange, cancellationToken);
@@ -108,4 +108,16 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Self} has no sum of round {Round}: {Reason}")]
     private static partial void LogFailed(ILogger logger, WorkerId self, int round, string reason);
+
+    // On a fleet, more workers may join between rounds.
+    private static void RequireFew(WorkerId aggregator, IReadOnlyList<WorkerId> cohort)
+    {
+        if (cohort.Count > byte.MaxValue)
+        {
+            throw new TopologyException(
+                $"{aggregator} has {cohort.Count} workers, but a secure sum allows at most {byte.MaxValue}: "
+                    + "group them below middle aggregators"
+            );
+        }
+    }
 }

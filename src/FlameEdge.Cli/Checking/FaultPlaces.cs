@@ -1,37 +1,58 @@
 using System.Text.RegularExpressions;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Checking;
 
-/// <summary>Finds a dataset's position in the job file, so that a fault in a data file is reported at the value that caused it.</summary>
+/// <summary>Finds a fault's position in the job file, so that it is reported at the value that caused it.</summary>
 /// <param name="text">The job's syntax tree; null for a Flame job folder.</param>
 /// <param name="path">The job's path, for faults without a position.</param>
-internal sealed partial class DatasetPlaces(SpecNode? text, string path)
+internal sealed partial class FaultPlaces(SpecNode? text, string path)
 {
     private readonly IReadOnlyList<SpecMapping> _entries =
     [
         .. ((text as SpecMapping)?["datasets"] as SpecSequence)?.Items.OfType<SpecMapping>() ?? [],
     ];
 
-    /// <summary>The position of the model's section, or else of the job.</summary>
-    public SpecPosition Model => (text as SpecMapping)?["model"]?.Position ?? text?.Position ?? new SpecPosition(path);
+    private SpecPosition Job => text?.Position ?? new SpecPosition(path);
 
-    /// <summary>
-    /// The position of the value in the dataset's entry that <paramref name="message"/> quotes. Without such a value, it is the position of
-    /// the entry's path, or else of the entry.
-    /// </summary>
-    public SpecPosition Of(DatasetSpec dataset, string message)
+    /// <summary>The position of its dataset, of the section that its message begins with, of its role, or else of the model.</summary>
+    public SpecPosition Of(JobFault fault)
+    {
+        var message = fault.Error.Message;
+        if (fault.Dataset is { } dataset)
+        {
+            return Of(dataset, message);
+        }
+
+        var job = text as SpecMapping;
+        var section =
+            fault.Error is TopologyException ? job?[FirstWord().Match(message).Groups["key"].Value] ?? EntryOf(fault.Role, message) : null;
+        return (section ?? job?["model"])?.Position ?? Job;
+    }
+
+    // The position of the value that the message quotes, or else of the entry's path.
+    private SpecPosition Of(DatasetSpec dataset, string message)
     {
         if (EntryOf(dataset) is not { } entry)
         {
-            return text?.Position ?? new SpecPosition(path);
+            return Job;
         }
 
         var quoted = Quoted().Matches(message).Select(match => match.Groups["text"].Value).ToHashSet(StringComparer.Ordinal);
         var named = Scalars(entry).FirstOrDefault(scalar => quoted.Contains(scalar.Text));
         return (named ?? entry["path"] ?? entry["paths"] ?? entry).Position;
     }
+
+    // A worker's name begins with that of its role.
+    private SpecMapping? EntryOf(RoleName? role, string message) =>
+        role is { Value: var name }
+        && (message.Contains($"role '{name}'", StringComparison.Ordinal) || message.Contains($"{name}_", StringComparison.Ordinal))
+            ? (((text as SpecMapping)?["topology"] as SpecMapping)?["roles"] as SpecSequence)
+                ?.Items.OfType<SpecMapping>()
+                .FirstOrDefault(entry => SafeName.From(NameOf(entry) ?? "") == name)
+            : null;
 
     private SpecMapping? EntryOf(DatasetSpec dataset)
     {
@@ -58,4 +79,7 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
 
     [GeneratedRegex("'(?<text>[^']+)'", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Quoted();
+
+    [GeneratedRegex(@"^(the )?(?<key>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex FirstWord();
 }
