@@ -212,6 +212,7 @@ internal abstract class TopAggregator : IRole
             await Parts.Model.AdvanceAsync(outgoing, EndsSends, (model, next) => StepAsync(collected, model, next, cancellationToken));
         }
 
+        _context.Replay?.RequireSameModel(number, Parts.Model.Hash);
         _run.CountRound(hasQuorum);
         _round = new(collected, ResultOf(terms, collected, hasQuorum, start), trace);
     }

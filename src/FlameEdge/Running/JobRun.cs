@@ -37,7 +37,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     /// <summary>Runs the job to its end. The returned results have no records if the top aggregator runs elsewhere.</summary>
     public async Task<RunResults> RunAsync(Func<Func<IJobObserver, Task>, Task> show, CancellationToken cancellationToken)
     {
-        _replay = ReadReplay();
+        _replay = request.Replay is { } recorded ? RecordedRun.Read(recorded, plan, parts.Roles, Runtime, output) : null;
         var loops = RunLoops.Of(request, plan, _workers, parts.Roles.Kinds);
         await using var folder = await RunFolder.OpenAsync(request, plan, loggers.CreateLogger<RunFolder>(), cancellationToken);
         await using var broker = NeedsBroker() && !request.HasBroker ? await StartBrokerAsync() : null;
@@ -174,36 +174,6 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
     // Evaluated only at the end, because reading a version loads the runtime.
     private string Runtime() => RuntimeText.Of(plan, _workers, parts.Engines);
-
-    // Reads the file before the folder is opened, because a new run clears the folder, which may hold this file.
-    private ReplayScript? ReadReplay()
-    {
-        if (request.Replay is not { } path)
-        {
-            return null;
-        }
-
-        if (plan.Servers.Count > 1)
-        {
-            throw new TopologyException(
-                $"--replay {path}: the job is {plan.Servers.Count} experiments side by side, but a result belongs to one: leave --replay out"
-            );
-        }
-
-        var result = JobResult.Read(path);
-        if (result.Job == plan.Job.Name.Value && result.Runtime != Runtime())
-        {
-            output.WriteLine(
-                $"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, but the model's bits may differ"
-            );
-        }
-
-        return result.Job == plan.Job.Name.Value
-            ? new ReplayScript(result)
-            : throw new TopologyException(
-                $"--replay {path} is a result of the job '{result.Job}', not of '{plan.Job.Name}': give a result of the same job"
-            );
-    }
 
     // The aggregator normally sends an end message. If it dies first, the job's retained state shows that the job has ended.
     private async Task<StateNotice?> WaitForEndAsync(MqttFleet fleet, RunFolder folder, CancellationToken cancellationToken)
