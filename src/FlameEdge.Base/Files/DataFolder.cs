@@ -104,7 +104,8 @@ internal sealed class DataFolder
     /// <summary>True if a path is a folder or lies below it. Linux follows links in both; other systems ignore case.</summary>
     public static bool Contains(string folder, string path) => IsBelow([Resolved(folder)], Path.Join(Resolved(path), "_"));
 
-    private static string Resolved(string path) =>
+    /// <summary>A text that is equal for two paths of the same file. Linux follows links; other systems ignore case.</summary>
+    public static string Resolved(string path) =>
         OperatingSystem.IsLinux() ? RealPath(path) ?? Path.GetFullPath(path) : Path.GetFullPath(path).ToUpperInvariant();
 
     // A logger may have the file open, or rename it meanwhile. Windows allows that only if each reader does.

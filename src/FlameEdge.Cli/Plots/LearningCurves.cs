@@ -1,6 +1,5 @@
 using FlameEdge.Rounds;
 using FlameEdge.Running;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Plots;
 
@@ -18,19 +17,10 @@ internal static class LearningCurves
             .. Importance(result),
         ];
 
-    // The names come from a user's loop, so each file gets a safe name, with a number if that is taken.
-    private static IEnumerable<(string Name, Action<string> Write)> Metrics(JobResult result)
-    {
-        HashSet<string> taken = new(StringComparer.Ordinal);
-        foreach (var (place, name) in OwnMetrics.NamesIn(result.Rounds).Index())
-        {
-            var file = SafeName.From($"metric-{name}") is { } safe && taken.Add(safe) ? safe : $"metric_{place + 1}";
-            foreach (var (_, write) in Curve(result, name, round => OwnMetrics.ValueOf(round, name)))
-            {
-                yield return ($"{file}.png", write);
-            }
-        }
-    }
+    private static IEnumerable<(string Name, Action<string> Write)> Metrics(JobResult result) =>
+        from metric in PlotNames.OfMetrics(result.Rounds)
+        from curve in Curve(result, metric.Name, round => OwnMetrics.ValueOf(round, metric.Name))
+        select (metric.File, curve.Write);
 
     private static IEnumerable<(string Name, Action<string> Write)> Curve(
         JobResult result,

@@ -1,5 +1,5 @@
 using FlameEdge.Rounds;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Running;
 using ScottPlot;
 
 namespace FlameEdge.Cli.Plots;
@@ -30,11 +30,11 @@ internal static class NumberPlots
 
         foreach (var (index, number) in last.Index())
         {
-            var suffix = last.Count == 1 ? string.Empty : $"-{SafeName.From(number.Label) ?? $"{index + 1}"}";
-            yield return ($"error{suffix}.png", path => WriteErrors(path, title, index, rounds));
+            var (errors, predicted) = PlotNames.OfNumber(last, index);
+            yield return (errors, path => WriteErrors(path, title, index, rounds));
             if (number.Matrix is { HasCounts: true } matrix)
             {
-                yield return ($"predicted{suffix}.png", path => WritePredicted(path, title, number, matrix));
+                yield return (predicted, path => WritePredicted(path, title, number, matrix));
             }
         }
     }

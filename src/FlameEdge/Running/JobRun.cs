@@ -57,9 +57,11 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots)
         {
             Doubts = request.Doubts,
+            Former = FormerResults.In(folder.Path, request, plan.Job),
             Files = loops.WritesFirstWeights ? [RunLoops.StartFile] : [],
         };
         await show(progress => RunWorkersAsync(folder, fleet, memory, loops, results, progress, cancellationToken));
+        results.DeleteFormer();
         foreach (var note in results.Notes)
         {
             output.WriteLine(note);

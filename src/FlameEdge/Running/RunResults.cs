@@ -67,6 +67,9 @@ internal sealed class RunResults(
     /// <summary>Frees what the run has read, before the plots of its only experiment need the memory.</summary>
     public Action? Release { get; set; }
 
+    /// <summary>The results of the run before this one; null to delete only files that this run's results replace.</summary>
+    public FormerResults? Former { get; init; }
+
     /// <summary>True if a failed run writes to <c>failed/</c> when the folder has an earlier run's model.</summary>
     public bool KeepsEarlierModel { get; init; }
 
@@ -84,10 +87,21 @@ internal sealed class RunResults(
         // Text lines are not part of the results.
     }
 
-    public void RoundEnded(WorkerId worker, RoundResult round)
+    /// <summary>
+    /// Deletes the results of the former run. That waits for this run's first round or result, so that a typo does not cost a model.
+    /// </summary>
+    public void DeleteFormer()
     {
-        // JobEnded receives all rounds.
+        lock (_gate)
+        {
+            if (Former?.Delete() is { } fault)
+            {
+                Notes = [.. Notes, fault];
+            }
+        }
     }
+
+    public void RoundEnded(WorkerId worker, RoundResult round) => DeleteFormer();
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
@@ -132,6 +146,7 @@ internal sealed class RunResults(
             FormerNumbers = end.Start?.Numbers,
             Rounds = end.Rounds,
         };
+        DeleteFormer();
         lock (_gate)
         {
             var files = new List<string>();
@@ -167,6 +182,7 @@ internal sealed class RunResults(
     /// </summary>
     public void PersonalModelEnded(WorkerId worker, PersonalModel end)
     {
+        DeleteFormer();
         lock (_gate)
         {
             Directory.CreateDirectory(Path.Combine(folder, "personal"));
@@ -186,6 +202,7 @@ internal sealed class RunResults(
     public string Store(WorkerId worker, SiteResult result)
     {
         var file = SiteFile.Of(plan.Job, result);
+        DeleteFormer();
         lock (_gate)
         {
             Directory.CreateDirectory(Path.Combine(folder, worker.Value));
@@ -299,7 +316,7 @@ internal sealed class RunResults(
         {
             Write(name, content, files);
         }
-        else if (File.Exists(Path.Combine(folder, name)))
+        else if (File.Exists(Path.Combine(folder, name)) && Former?.IsInput(Path.Combine(folder, name)) != true)
         {
             Remove(Path.Combine(folder, name));
         }
