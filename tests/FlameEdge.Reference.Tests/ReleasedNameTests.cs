@@ -11,7 +11,7 @@ namespace FlameEdge.Reference.Tests;
 [Trait("Category", "Golden")]
 public sealed class ReleasedNameTests
 {
-    private const string Release = "b2d5782f";
+    private const string Release = "7e1fb30c";
 
     [Fact]
     public void Both_programs_have_each_verb_and_option()

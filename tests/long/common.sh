@@ -9,7 +9,7 @@ export PATH=$PATH:/usr/sbin
 root=$PWD
 shared=$(realpath -m "${FLAMEEDGE_DATA:-../shared}")
 
-released_commits=(6f28c15 59fe7813 7779a861 3d9c7400 47035ed8 3bb77835 f62a8d4f b2d5782f)
+released_commits=(6f28c15 59fe7813 7779a861 3d9c7400 47035ed8 3bb77835 f62a8d4f b2d5782f 7e1fb30c)
 
 # Programs, relative to a built checkout.
 tool_dll=src/FlameEdge.Cli/bin/Release/net11.0/flame-edge.dll

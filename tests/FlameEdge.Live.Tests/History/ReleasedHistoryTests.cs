@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.LiteDb;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Running;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -24,19 +25,8 @@ public sealed class ReleasedHistoryTests
     [InlineData("b2d5782f")]
     public async Task Each_window_of_a_gateway_is_there_bit_for_bit(string release)
     {
-        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var token = TestContext.Current.CancellationToken;
-        using var folder = new TemporaryFolder();
-        await using (
-            var archive = new GZipStream(
-                File.OpenRead(SharedData.Path("release", release, "watch", "state.tar.gz")),
-                CompressionMode.Decompress
-            )
-        )
-        {
-            await TarFile.ExtractToDirectoryAsync(archive, folder.Path, overwriteFiles: false, token);
-        }
-
+        using var folder = await UnpackAsync(release, token);
         await using var state = LiteDbStateStore.Open(folder["gw-1/flame-edge/state/agent"], NullLogger.Instance);
         var devices = await new MonitorStore(state).LoadAsync(token);
         var parts = await state.ListAsync("live_history", token);
@@ -63,5 +53,47 @@ public sealed class ReleasedHistoryTests
                     .Select(static row => Convert.ToHexString(MemoryMarshal.AsBytes(row.Values.AsSpan())))
                     .Order();
         }
+    }
+
+    // The gateways were killed at 17:27:50.
+    [Theory]
+    [InlineData("gw-1", "mill-1", 21)]
+    [InlineData("gw-2", "mill-2", 21)]
+    public async Task Each_minute_of_7e1fb30c_has_its_least_mean_and_greatest_value(string gateway, string device, int firstMinute)
+    {
+        var token = TestContext.Current.CancellationToken;
+        var hour = new DateTimeOffset(2027, 1, 9, 17, 0, 0, TimeSpan.Zero);
+        string[] values = ["vib mean", "vib std", "amps mean", "amps std", "temp mean", "temp std"];
+        using var folder = await UnpackAsync("7e1fb30c", token);
+        await using var state = LiteDbStateStore.Open(folder[$"{gateway}/flame-edge/state/agent"], NullLogger.Instance);
+
+        var (rows, _) = await new LiveHistory(state, "mill", values).ReadWholeAsync(device, hour, hour.AddHours(1), token);
+
+        Assert.Equal(Enumerable.Range(firstMinute, 27 - firstMinute), rows.Select(static row => row.Time.Minute));
+        var spreads = rows.Select(static row => Assert.IsType<RowSpread>(row.Spread)).ToList();
+        foreach (var (row, spread) in rows.Zip(spreads))
+        {
+            for (var value = 0; value < values.Length; value++)
+            {
+                Assert.InRange(spread.Means[value], spread.Lows[value], spread.Highs[value]);
+                Assert.InRange(row.Values[value], spread.Lows[value], spread.Highs[value]);
+            }
+        }
+
+        // A healthy mill vibrates with about 3.3, and one with a worn bearing with about 7.3. Both mills have had both.
+        Assert.InRange(spreads.Min(static spread => spread.Lows[0]), 3, 3.4);
+        Assert.InRange(spreads.Max(static spread => spread.Highs[0]), 7.2, 7.6);
+    }
+
+    private static async Task<TemporaryFolder> UnpackAsync(string release, CancellationToken cancellationToken)
+    {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
+        await using var archive = new GZipStream(
+            File.OpenRead(SharedData.Path("release", release, "watch", "state.tar.gz")),
+            CompressionMode.Decompress
+        );
+        var folder = new TemporaryFolder();
+        await TarFile.ExtractToDirectoryAsync(archive, folder.Path, overwriteFiles: false, cancellationToken);
+        return folder;
     }
 }

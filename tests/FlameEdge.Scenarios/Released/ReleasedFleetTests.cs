@@ -13,16 +13,18 @@ namespace FlameEdge.Scenarios.Released;
 public sealed class ReleasedFleetTests
 {
     [Theory]
-    [InlineData("3bb77835", "2027-01-02T15:31:00Z", "19fc125d9685", "1d75eda8278d", "2027-01-03T15:28:30Z", "6def3230e3f8")]
-    [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "be7ee114775c", "37621752d319", "2027-01-04T17:28:51Z", "8547291f2bfd")]
-    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "8679647b799d", "74ced402b5a1", "2027-01-05T22:46:55Z", "821130d9643f")]
+    [InlineData("3bb77835", "2027-01-02T15:31:00Z", "19fc125d9685", "1d75eda8278d", "2027-01-03T15:28:30Z", "6def3230e3f8", "8db53ad2")]
+    [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "be7ee114775c", "37621752d319", "2027-01-04T17:28:51Z", "8547291f2bfd", "8db53ad2")]
+    [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "8679647b799d", "74ced402b5a1", "2027-01-05T22:46:55Z", "821130d9643f", "8db53ad2")]
+    [InlineData("7e1fb30c", "2027-01-09T17:21:00Z", "77a12273a3a8", "5e0c86df0022", "2027-01-10T17:16:00Z", "2d248cdd647b", "0331b098")]
     public async Task A_fleet_keeps_its_models_and_camera_rows_and_resumes_its_own_loop(
         string release,
         string now,
         string presses,
         string washers,
         string nextRun,
-        string count
+        string count,
+        string washersVersion
     )
     {
         using var folder = ReleasedFolder.Unpack($"{release}/fleet");
@@ -38,7 +40,7 @@ public sealed class ReleasedFleetTests
         await ReleasedAnswers.CheckAsync(folder, "presses/predictor.onnx", "today.csv", "today-answers.csv");
 
         await fleet.HearAsync("job/washers/controller/state", $"'generation':'{washers}'", "'state':'completed'", $"'nextRun':'{nextRun}'");
-        await fleet.HearAsync("live/line-1/washers/model", "washers@8db53ad2");
+        await fleet.HearAsync("live/line-1/washers/model", $"washers@{washersVersion}");
         await fleet.HearAsync("fleet/line-1/birth", "'rows':{'ok':20,'scratched':20}");
         var picture = await File.ReadAllBytesAsync(folder["01.jpg"]);
         await Eventually.RepeatAsync(
@@ -59,6 +61,7 @@ public sealed class ReleasedFleetTests
     [Theory]
     [InlineData("f62a8d4f", "2027-01-03T17:33:00Z", "a0ca97f410b2", "2027-02-02T17:30:36Z")]
     [InlineData("b2d5782f", "2027-01-04T22:49:00Z", "ff5d2693c690", "2027-02-03T22:47:34Z")]
+    [InlineData("7e1fb30c", "2027-01-09T17:21:00Z", "4f40f942ec9a", "2027-02-08T17:18:02Z")]
     public async Task A_controller_keeps_the_three_versions_of_a_reverted_job(string release, string now, string generation, string nextRun)
     {
         using var folder = ReleasedFolder.Unpack($"{release}/fleet");
@@ -91,13 +94,14 @@ public sealed class ReleasedFleetTests
         }
 
         await fleet.RunAsync("job", "revert", "months", "--timeout", "120");
-        await fleet.HearAsync("job/months/controller/state", "'name':'months@f904d6ec','state':'current'");
+        await fleet.HearAsync("job/months/controller/state", $"'name':'{versions[2].Split(' ')[0]}','state':'current'");
     }
 
     [Theory]
     [InlineData("3bb77835", "2027-01-02T15:34:00Z", "cbc7377fd880", 19, 20, "15:31:12", "15:31:13", "2027-01-02T23:31:15Z")]
     [InlineData("f62a8d4f", "2027-01-03T17:40:00Z", "ed77b8c4ba66", 21, 22, "17:38:04", "17:38:04", "2027-01-04T01:38:05Z")]
     [InlineData("b2d5782f", "2027-01-04T22:53:00Z", "97f3f61239c7", 19, 20, "22:51:10", "22:51:11", "2027-01-05T06:51:12Z")]
+    [InlineData("7e1fb30c", "2027-01-09T17:28:00Z", "cb8cc3dce8d1", 18, 17, "17:26:27", "17:26:29", "2027-01-10T01:26:34Z")]
     public async Task Gateways_keep_their_job_rows_incident_place_unit_journal_and_waiting_message(
         string release,
         string now,

@@ -32,6 +32,7 @@ public class LoginTests
     [InlineData("3bb77835")]
     [InlineData("f62a8d4f")]
     [InlineData("b2d5782f")]
+    [InlineData("7e1fb30c")]
     [Trait("Category", "Golden")]
     public async Task A_person_that_a_release_stored_logs_in_and_may_act(string release)
     {
