@@ -48,7 +48,7 @@ hash_code_of() {
     docs | microcontroller) hash_paths "${programs[@]}" tests/FlameEdge.Cli.Tests ;;
     service-figures) hash_paths "${programs[@]}" tests/FlameEdge.{Data,Telemetry,Live}.Tests ;;
     cameras | certificates | dashboard | fleet-storm | halls | live-restarts | live-vibration | \
-      native-tool | operator-steps | own-loops | same-bits | service-* | sites-released | stock-networks | upgrade | windows | workbook-memory)
+      native-tool | operator-steps | own-loops | same-bits | service-* | sites-released | stock-networks | upgrade* | windows | workbook-memory)
       hash_paths "${programs[@]}"
       ;;
     *) hash_paths "${programs[@]}" test 'tests/FlameEdge.*' ;;

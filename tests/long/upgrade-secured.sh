@@ -52,9 +52,7 @@ secured_last_steps() {
   sleep 1
   mapfile -t options < <(client_options fleet/gw-3/gw-3)
   mosquitto_sub "${options[@]}" -R -t 'flameedge/data/#' -F %t >read-by-gw-3 &
-  check 'the later job completes' job_is '.state == "completed"' later
-  operator "$root" job show later --out later >>log || fail "The model cannot be fetched: $(tail log)"
-  cmp undisturbed/model.parameters later/model.parameters || fail 'The later job has other bits than an undisturbed run.'
+  require_same_bits later
   check 'no problem is left' retained gw-1 live/_fleet/problems '.count == 0'
   require_alarm 'the change of the rights'
 
