@@ -21,7 +21,6 @@ namespace FlameEdge.Cli.Verbs;
 internal static class TopologyAclVerb
 {
     private readonly record struct Options(
-        Argument<string[]> Jobs,
         Option<string[]> Agents,
         Option<bool> Fleet,
         Option<string[]> Controllers,
@@ -29,7 +28,6 @@ internal static class TopologyAclVerb
         MemberArguments Members,
         AccessArguments Access,
         Option<string?> Policy,
-        Option<bool> AnyJob,
         Option<string?> Out,
         Option<bool> Remove,
         Option<string?> Name
@@ -38,7 +36,6 @@ internal static class TopologyAclVerb
     public static Command Create()
     {
         var options = new Options(
-            new("JOB") { Hidden = true, Arity = ArgumentArity.ZeroOrMore },
             MemberArguments.Names("--agents", "names of the agents"),
             new("--fleet") { Description = "also all agents that have announced themselves at the broker (--broker)" },
             MemberArguments.Names("--controllers", "names of the controllers"),
@@ -49,7 +46,6 @@ internal static class TopologyAclVerb
                 "change the rights of the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
             ),
             new("--policy") { Description = "the fleet's policy file, whose controllers and operators get rights too", HelpName = "FILE" },
-            new("--any-job") { Hidden = true },
             new("--out")
             {
                 Description = "file to write; its passwords and users from outside the fleet stay. By default standard output",
@@ -67,7 +63,7 @@ internal static class TopologyAclVerb
                 HelpName = "NAME",
             }
         );
-        var verb = new Command("acl", "Write the access rights that a fleet needs at its broker, and no others.") { options.Jobs };
+        var verb = new Command("acl", "Write the access rights that a fleet needs at its broker, and no others.");
         Option[] own =
         [
             options.Agents,
@@ -75,7 +71,6 @@ internal static class TopologyAclVerb
             options.Controllers,
             options.Operators,
             options.Policy,
-            options.AnyJob,
             options.Out,
             options.Remove,
             options.Name,
@@ -98,14 +93,6 @@ internal static class TopologyAclVerb
         CancellationToken cancellationToken
     )
     {
-        if (parsed.GetValue(options.Jobs) is [_, ..] jobs)
-        {
-            await parsed.InvocationConfiguration.Error.WriteLineAsync(
-                $"the rights serve every job, so you can leave out {string.Join(" ", jobs)}",
-                CancellationToken.None
-            );
-        }
-
         // The rights file of a fleet's folder keeps its controllers and operators, unless the command names others.
         var fleet = KnownFleet.Of(parsed.GetValue(options.Out), parsed.GetValue(options.Policy));
         var hasNoNames = Split(parsed.GetValue(options.Controllers)).Count + Split(parsed.GetValue(options.Operators)).Count == 0;

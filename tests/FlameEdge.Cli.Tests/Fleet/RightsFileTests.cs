@@ -85,18 +85,6 @@ public sealed class RightsFileTests : IDisposable
     }
 
     [Fact]
-    public async Task A_job_and_the_option_for_all_jobs_change_nothing()
-    {
-        string[] command = ["topology", "acl", "--broker-type", "mosquitto", "--agents", "mill-1"];
-
-        var plain = await Outcome.OfAsync(command);
-        var former = await Outcome.OfAsync([.. command, "--any-job", "job.yaml"]);
-
-        Assert.Equal((ExitCode.Ok, plain.Output), (former.Code, former.Output));
-        Assert.Contains("you can leave out job.yaml", former.Error, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task A_new_user_of_HiveMQ_is_locked_so_that_the_file_stays_valid()
     {
         await WriteAsync("hivemq", "mill-1");
