@@ -425,7 +425,7 @@ ask_for_another_name() {
   jq -c --arg header $header --arg certificate "$certificate" --arg signature "$signature" \
     '.signed = {protected: $header, header: {number: 1, x5c: [$certificate]}, signature: $signature}' <<<"$body" |
     mosquitto_pub -h localhost -p "$port" --cafile fleet/sensor/ca.pem --cert fleet/sensor/sensor.pem --key fleet/sensor/sensor.key \
-      -q 1 -s -t "flameedge/$place"
+      -q 1 -s -t "flameedge/${place%/*}/_self"
 }
 
 check_secured_fleet() {

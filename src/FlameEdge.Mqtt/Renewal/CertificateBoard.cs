@@ -91,7 +91,7 @@ internal sealed class CertificateBoard(MqttSession session)
 
     private MemberCertificate? Take(TopicMessage message)
     {
-        if (_topics.Read(message.Topic) is not var (sender, name) || sender != name)
+        if (_topics.MemberOfNote(message.Topic) is not { } name)
         {
             return null;
         }
@@ -102,7 +102,6 @@ internal sealed class CertificateBoard(MqttSession session)
             return null;
         }
 
-        // A controller's answer to itself has the same names too.
         if (RenewalJson.Read(message.Payload.Span, RenewalJson.Default.CertificateNote) is not { } note || note.From >= note.Until)
         {
             return null;

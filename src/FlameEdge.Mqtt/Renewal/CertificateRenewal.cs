@@ -27,7 +27,6 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
     private readonly HashSet<string> _logged = [];
     private string? _problem;
     private bool _mayRead;
-    private bool _hasCleared;
 
     private string RightsProblem =>
         $"the broker does not let {_name} write {_topics.NoteOf(_name)} and read {_topics.To(_name)}; "
@@ -77,12 +76,6 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
             var note = new CertificateNote(life.From, life.Until);
             try
             {
-                if (!_hasCleared)
-                {
-                    await ClearOwnAnswerAsync(cancellationToken);
-                    _hasCleared = true;
-                }
-
                 if (!isDue || !await AskAsync(note, cancellationToken))
                 {
                     await PostAsync(note, cancellationToken);
@@ -144,7 +137,8 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
         async Task EchoAsync(CancellationToken token)
         {
-            await ClearOwnAnswerAsync(token);
+            // Only this topic is one that a member may both write and read.
+            await session.PublishAsync(_topics.Of(_name, _name), ReadOnlyMemory<byte>.Empty, retain: true, token);
             _mayRead = await echo.WaitAsync(LongestEcho, _time, token);
         }
     }
@@ -161,7 +155,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         await foreach (var message in session.Own.WatchAsync([_topics.To(_name)], cancellationToken))
         {
             var answer = RenewalJson.Read(message.Payload.Span, RenewalJson.Default.CertificateAnswer);
-            if (answer?.Key != pending.Key || _topics.Read(message.Topic) is not var (sender, _))
+            if (answer?.Key != pending.Key || _topics.SenderOf(message.Topic) is not { } sender)
             {
                 continue;
             }
@@ -190,10 +184,6 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
     private Task PostAsync(byte[] message, CancellationToken cancellationToken) =>
         session.PublishAsync(_topics.NoteOf(_name), message, retain: true, cancellationToken);
-
-    // Readers take a note under the member's own name as its present one.
-    private Task ClearOwnAnswerAsync(CancellationToken cancellationToken) =>
-        session.PublishAsync(_topics.Of(_name, _name), ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
 
     private byte[] MessageOf(CertificateNote note)
     {

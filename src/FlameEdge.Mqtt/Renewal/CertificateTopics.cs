@@ -32,12 +32,16 @@ internal sealed class CertificateTopics(string prefix)
     /// <summary>The filter for all messages to a member.</summary>
     public string To(string member) => Of("+", member);
 
-    /// <summary>The names in a topic; null for another topic. For a note, both are the same.</summary>
-    public (string Sender, string Member)? Read(string topic) =>
+    /// <summary>The member whose own note has this topic; null for another topic.</summary>
+    public string? MemberOfNote(string topic) => Read(topic) is (var member, Self) ? member : null;
+
+    /// <summary>The sender of a message to a member; null for another topic.</summary>
+    public string? SenderOf(string topic) => Read(topic)?.Sender;
+
+    private (string Sender, string Receiver)? Read(string topic) =>
         topic.StartsWith(_start, StringComparison.Ordinal)
-        && topic[_start.Length..].Split('/') is [var sender, var member]
+        && topic[_start.Length..].Split('/') is [var sender, var receiver]
         && SafeName.IsSafe(sender)
-        && (member == Self || SafeName.IsSafe(member))
-            ? (sender, member == Self ? sender : member)
+            ? (sender, receiver)
             : null;
 }

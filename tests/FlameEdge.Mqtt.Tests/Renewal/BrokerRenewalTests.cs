@@ -163,6 +163,30 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Only_the_topic_of_a_note_adds_or_removes_a_member()
+    {
+        var topics = new CertificateTopics("flameedge");
+        var note = """{"from":"2027-01-01T00:00:00Z","until":"2027-01-31T00:00:00Z"}"""u8.ToArray();
+        await using var boss = await MqttSession.ConnectAsync(
+            _identities.OptionsOf("boss", _broker!.Port),
+            new AgentId("boss"),
+            cancellationToken: Token
+        );
+        var board = new CertificateBoard(boss);
+        await using var tasks = new TaskGroup(static _ => { }, Token);
+        tasks.Add(token => board.WatchAsync(onRequest: null, token));
+        await boss.PublishAsync(topics.NoteOf("press-1"), note, retain: true, Token);
+        await Eventually.HoldsAsync(() => board.Members.Count == 1);
+
+        await boss.PublishAsync(topics.Of("press-1", "press-1"), ReadOnlyMemory<byte>.Empty, retain: true, Token);
+        await boss.PublishAsync(topics.Of("press-2", "press-2"), note, retain: true, Token);
+        await boss.PublishAsync(topics.NoteOf("press-3"), note, retain: true, Token);
+
+        await Eventually.HoldsAsync(() => board.Members.Any(static member => member.Name == "press-3"));
+        Assert.Equal(["press-1", "press-3"], board.Members.Select(static member => member.Name));
+    }
+
+    [Fact]
     public async Task A_controller_without_the_authority_measures_the_certificates()
     {
         await using var boss = await ConnectAsync("boss");
