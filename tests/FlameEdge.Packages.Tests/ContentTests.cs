@@ -67,7 +67,7 @@ public class ContentTests(PackedFolder packed)
     [InlineData("FlameEdge.Base", "System.IO.Hashing", "11.0.1")]
     [InlineData("FlameEdge.Base", "System.Numerics.Tensors", "11.0.1")]
     [InlineData("FlameEdge.Telemetry", "System.Formats.Cbor", "11.0.0")]
-    [InlineData("FlameEdge", "YamlDotNet", "18.1.2")]
+    [InlineData("FlameEdge", "YamlDotNet", "18.1.3")]
     public void A_common_library_has_the_version_that_the_changelog_names(string id, string library, string version) =>
         Assert.Equal(version, packed.NeededVersion(id, library));
 

@@ -21,7 +21,7 @@ const many = { least: 4, most: 8 };
 /** The roles of a job and the channels between them, with the workers on them. */
 export class Graph {
   #crew = null;
-  #frame = 0; // eslint-disable-line no-unused-private-class-members -- The rule overlooks that ||= reads it.
+  #frame = 0;
 
   constructor() {
     this.element = element("div", { class: "graph" });
