@@ -55,11 +55,18 @@ public sealed class ReleasedHistoryTests
         }
     }
 
-    // The gateways were killed at 17:27:50.
+    // The gateways were killed at 17:27:50. A new device keeps several rows a minute. Each mill was healthy, and then had a worn bearing.
     [Theory]
-    [InlineData("gw-1", "mill-1", 21)]
-    [InlineData("gw-2", "mill-2", 21)]
-    public async Task Each_minute_of_7e1fb30c_has_its_least_mean_and_greatest_value(string gateway, string device, int firstMinute)
+    [InlineData("gw-1", "mill-1", 20, 108, 3.1, 6.5)]
+    [InlineData("gw-2", "mill-2", 22, 99, 4.1, 7.5)]
+    public async Task Each_minute_of_7e1fb30c_has_its_least_mean_and_greatest_value(
+        string gateway,
+        string device,
+        int firstMinute,
+        int count,
+        double leastVibration,
+        double greatestVibration
+    )
     {
         var token = TestContext.Current.CancellationToken;
         var hour = new DateTimeOffset(2027, 1, 9, 17, 0, 0, TimeSpan.Zero);
@@ -69,7 +76,8 @@ public sealed class ReleasedHistoryTests
 
         var (rows, _) = await new LiveHistory(state, "mill", values).ReadWholeAsync(device, hour, hour.AddHours(1), token);
 
-        Assert.Equal(Enumerable.Range(firstMinute, 27 - firstMinute), rows.Select(static row => row.Time.Minute));
+        Assert.Equal(Enumerable.Range(firstMinute, 27 - firstMinute), rows.Select(static row => row.Time.Minute).Distinct());
+        Assert.Equal(count, rows.Count);
         var spreads = rows.Select(static row => Assert.IsType<RowSpread>(row.Spread)).ToList();
         foreach (var (row, spread) in rows.Zip(spreads))
         {
@@ -80,9 +88,8 @@ public sealed class ReleasedHistoryTests
             }
         }
 
-        // A healthy mill vibrates with about 3.3, and one with a worn bearing with about 7.3. Both mills have had both.
-        Assert.InRange(spreads.Min(static spread => spread.Lows[0]), 3, 3.4);
-        Assert.InRange(spreads.Max(static spread => spread.Highs[0]), 7.2, 7.6);
+        Assert.Equal(leastVibration, spreads.Min(static spread => spread.Lows[0]), tolerance: 0.02);
+        Assert.Equal(greatestVibration, spreads.Max(static spread => spread.Highs[0]), tolerance: 0.02);
     }
 
     private static async Task<TemporaryFolder> UnpackAsync(string release, CancellationToken cancellationToken)
