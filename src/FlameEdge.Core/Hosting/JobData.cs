@@ -50,13 +50,24 @@ internal sealed class JobData(JobSetup setup)
 
     private DescriptionStore Store => new(setup.State, (setup.Plan.Top ?? setup.Plan.Workers[0]).Id.Value);
 
-    /// <summary>Reads all datasets of the job and makes one description of them.</summary>
+    /// <summary>Reads all datasets of the job and makes one description of them. Then stores and reports it.</summary>
     /// <exception cref="DatasetException">The evaluation data cannot be read, or fewer workers are left than a round needs.</exception>
     public async Task AgreeAsync(CancellationToken cancellationToken)
     {
         await SurveyAsync(parallelism: 1, cancellationToken);
         RequireQuorum();
         await DescribeAsync(isPartial: false, cancellationToken);
+        if (_merged is not { } merged || Description is not { } description)
+        {
+            return;
+        }
+
+        if (_stored is null)
+        {
+            await Store.WriteAsync(DescriptionText.Write(description), cancellationToken);
+        }
+
+        ReportSurvey(merged);
     }
 
     /// <summary>The first step of <see cref="AgreeAsync"/>: reads the datasets, and merges their reports.</summary>
@@ -108,7 +119,7 @@ internal sealed class JobData(JobSetup setup)
         }
     }
 
-    /// <summary>The last step: makes the description, with the scale and the classes of the model file.</summary>
+    /// <summary>The third step: makes the description, with the scale and the classes of the model file.</summary>
     /// <param name="isPartial">True if a run would have more datasets than were read. What these could mend is then no fault.</param>
     /// <exception cref="DatasetException">The data can only give a wrong model, or do not fit the model file.</exception>
     public async Task DescribeAsync(bool isPartial, CancellationToken cancellationToken)
@@ -138,10 +149,7 @@ internal sealed class JobData(JobSetup setup)
         if (_stored is null && !isPartial)
         {
             DataRefusals.Check(setup.Plan.Job, Description, [.. Reports.Where(report => !merged.Refused.ContainsKey(report.From))]);
-            await Store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
         }
-
-        ReportSurvey(merged);
     }
 
     /// <summary>Loads a dataset by the common description.</summary>
