@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Diagnostics;
 using FlameEdge.FromCode;
 using FlameEdge.Rounds;
@@ -79,7 +79,7 @@ public static class FlameEdgeJob
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentOutOfRangeException.ThrowIfLessThan(rounds ?? 1, 1, nameof(rounds));
-        var linear = new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds ?? CsvJob.NetworkRounds };
+        var linear = new JobOutline(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds ?? JobOutline.NetworkRounds };
         return rounds is null
             ? (OpenJob.Of(linear with { Model = new() { Kind = ModelSpec.TreesKind } }, encoding, categories) with { Former = linear }).Job
             : (OpenJob.Of(linear, encoding, categories) with { ChoosesTraining = false }).Job;

@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
@@ -23,14 +23,14 @@ internal sealed class ChosenTables(CsvRequest request, GivenSettings settings, K
     }
 
     /// <summary>The lines that explain the choice of a job.</summary>
-    public static IEnumerable<string> Lines(CsvJob job) =>
+    public static IEnumerable<string> Lines(JobOutline job) =>
         new TableChoice(job.HasOnlyLabel ? [] : job.Categories, job.TakesSingleSteps).Lines(
-            $"add --set datasets.{CsvJob.Dataset}.{Key}=none",
+            $"add --set datasets.{JobOutline.Dataset}.{Key}=none",
             "add --set optimizer.kind=fedavg"
         );
 
     /// <summary>The job with its categories. A learned model keeps its own.</summary>
-    public CsvJob WithCategories(CsvJob job, CancellationToken cancellationToken)
+    public JobOutline WithCategories(JobOutline job, CancellationToken cancellationToken)
     {
         if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry || (entry[Key] ?? entry["features"]) is not null)
         {
@@ -42,7 +42,7 @@ internal sealed class ChosenTables(CsvRequest request, GivenSettings settings, K
     }
 
     /// <summary>The job with the training that suits its sites.</summary>
-    public CsvJob WithTraining(CsvJob job, CancellationToken cancellationToken) =>
+    public JobOutline WithTraining(JobOutline job, CancellationToken cancellationToken) =>
         request.IsCanoe || settings.ChoosesTraining
             ? job
             : job with
@@ -50,7 +50,7 @@ internal sealed class ChosenTables(CsvRequest request, GivenSettings settings, K
                 TakesSingleSteps = (request.Choice ?? Choose(job, choosesCategories: false, cancellationToken)).LacksClasses,
             };
 
-    private TableChoice Choose(CsvJob job, bool choosesCategories, CancellationToken cancellationToken) =>
+    private TableChoice Choose(JobOutline job, bool choosesCategories, CancellationToken cancellationToken) =>
         settings.TryRead(job, kinds) is { } read
             ? TableChoice.Of(read, request.Loader, choosesCategories, !choosesCategories, cancellationToken)
             : TableChoice.None;

@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;

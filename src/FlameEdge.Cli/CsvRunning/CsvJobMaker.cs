@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Cli.CsvRunning.Forecasts;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.CsvRunning.Sites;
@@ -49,7 +49,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var choice = isOneScoredClass
             ? new(false, [], column.EmptyRows, [])
             : LabelChoice.Of(column, predict ?? (isKnownNumber ? "number" : null));
-        var job = new CsvJob(survey.Paths, column.Name, model)
+        var job = new JobOutline(survey.Paths, column.Name, model)
         {
             Title = SafeName.From($"{request.JobWord} {label}")!, // The safe name is not null, because its first word always remains.
             Origin = "the job for the CSV files",
@@ -132,7 +132,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
 
     // Chooses the scored rows. A run that an earlier release has begun resumes with the job of that release.
     private MadeJob Scored(
-        CsvJob job,
+        JobOutline job,
         LabelSurvey labels,
         List<string> lines,
         KindCatalog kinds,
@@ -146,7 +146,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var held = new HeldFiles(labels, isAllowed: !settings.ChoosesScoredRows && (learnsPresent || !job.PredictsNumbers));
         var scoresLastRows = learnsPresent && !held.KeepsRange && tree["evaluation"] is null;
         FileDoubt[] doubts = [.. isForecast ? [] : labels.Doubts, .. scoresLastRows ? labels.MachineDoubts : []];
-        var stopping = job with { EarlyStop = CsvJob.EarlyStopOf(job.Model) };
+        var stopping = job with { EarlyStop = JobOutline.EarlyStopOf(job.Model) };
         var stops = $"{EarlyStopKey.Name}:";
         var holds = $"evaluation: {HeldFiles.Dataset}";
         var oldest = new MadeJob(tree, kinds, folder, lines) { Doubts = [.. new HeldFiles(labels, isAllowed: false).Doubts, .. doubts] };
@@ -187,17 +187,17 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             : made;
     }
 
-    private static string[] Merged(CsvJob job, SpecMapping tree) =>
+    private static string[] Merged(JobOutline job, SpecMapping tree) =>
         job.IsMerged && GivenSettings.EntryOf(tree)?["merge"] is SpecScalar { Text: "true" }
             ?
             [
                 $"The {job.Paths.Count} files are one dataset, which is much faster. "
-                    + $"For one gateway per file, add --set datasets.{CsvJob.Dataset}.merge=false",
+                    + $"For one gateway per file, add --set datasets.{JobOutline.Dataset}.merge=false",
             ]
             : [];
 
     // Row numbers and time stamps need no line here: the job leaves them out and reports it.
-    private static IEnumerable<string> Identifiers(FileSurvey survey, CsvJob job) =>
+    private static IEnumerable<string> Identifiers(FileSurvey survey, JobOutline job) =>
         survey
             .Columns.Where(column => column.LooksLikeIdentifier && column.WhyNoFeature is null or ColumnUse.Empty)
             .Except(job.Ignore.Append(job.Label).Select(survey.Column).OfType<ColumnValues>())

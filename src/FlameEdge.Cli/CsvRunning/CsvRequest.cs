@@ -1,5 +1,6 @@
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Models.Loading;
+using FlameEdge.Planning;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -45,14 +46,14 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     public Forecasts.ChosenInputs? Inputs { get; init; }
 
     /// <summary>The choice of the run that is resumed; null to choose.</summary>
-    public Choosing.TableChoice? Choice { get; init; }
+    public TableChoice? Choice { get; init; }
 
     /// <summary>The request without what its model file records; null if that records nothing.</summary>
     public CsvRequest? Undescribed => Model?.Described is null ? null : this with { Model = Model with { Described = null } };
 
-    /// <inheritdoc cref="FlameEdge.Running.CsvJob.Mean"/>
+    /// <inheritdoc cref="FlameEdge.Planning.JobOutline.Mean"/>
     public IReadOnlyList<string> Mean { get; init; } = [];
 
-    /// <inheritdoc cref="FlameEdge.Running.CsvJob.Deviation"/>
+    /// <inheritdoc cref="FlameEdge.Planning.JobOutline.Deviation"/>
     public IReadOnlyList<string> Deviation { get; init; } = [];
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Diagnostics;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -33,7 +34,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     public IEnumerable<string> Keys => sets.Select(static set => set.Split('=')[0].Trim());
 
     /// <summary>The job with the settings; null if it is not valid.</summary>
-    public JobSpec? TryRead(CsvJob job, KindCatalog kinds)
+    public JobSpec? TryRead(JobOutline job, KindCatalog kinds)
     {
         var problems = new SpecProblems();
         var tree = Applied(job, problems);
@@ -42,7 +43,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
 
     /// <summary>The job's tree, with the values of <c>--set</c> applied.</summary>
     /// <exception cref="TopologyException">A <c>--set</c> names a key that the job does not have.</exception>
-    public SpecMapping TreeOf(CsvJob job)
+    public SpecMapping TreeOf(JobOutline job)
     {
         var problems = new SpecProblems();
         var tree = Applied(job, problems);
@@ -57,7 +58,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <inheritdoc cref="TreeOf" path="/exception"/>
     public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths, string usualKind = ModelSpec.TreesKind)
     {
-        var tree = TreeOf(new CsvJob(paths, string.Empty, new() { Kind = usualKind }));
+        var tree = TreeOf(new JobOutline(paths, string.Empty, new() { Kind = usualKind }));
         var problems = new SpecProblems();
         var csv = EntryOf(tree) is { } entry
             ? new CsvFormReader(new Fields(entry, "dataset", JobKeys.Dataset, problems)).Read()
@@ -75,7 +76,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
         HasNoRounds(TreeOf(new(paths, string.Empty, new() { Kind = ModelSpec.TreesKind })));
 
     // The defaults of training and rounds depend on the last layer, which a setting may choose.
-    private SpecMapping Applied(CsvJob job, SpecProblems problems)
+    private SpecMapping Applied(JobOutline job, SpecProblems problems)
     {
         var tree = job.Tree();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);

@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.CsvRunning;

@@ -1,13 +1,15 @@
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Running;
-using FlameEdge.Choosing;
 using FlameEdge.Cli.CsvRunning.Forecasts;
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
 using FlameEdge.Models.Description;
+using FlameEdge.Planning;
 using FlameEdge.Rounds;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Writing;
 
 namespace FlameEdge.Cli.CsvRunning;
 

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -22,7 +23,7 @@ internal sealed class NetworkChoice(OwnNetwork network, GivenSettings settings, 
     /// <param name="job">The job with the built-in model, or with the kind that a setting names.</param>
     /// <param name="decisions">Gets a line with the choice and the option for the other way.</param>
     /// <exception cref="ModelMismatchException">A setting asks for the network, but the tool lacks it.</exception>
-    public CsvJob? Choose(CsvJob job, long pictures, List<string> decisions)
+    public JobOutline? Choose(JobOutline job, long pictures, List<string> decisions)
     {
         if (job.Model.Kind == "onnx" || settings.Keys.Any(static key => key is "model" or "model.kind" or "model.path"))
         {
@@ -67,7 +68,7 @@ internal sealed class NetworkChoice(OwnNetwork network, GivenSettings settings, 
         return pretrained;
     }
 
-    private string? ReasonAgainst(CsvJob pretrained) =>
+    private string? ReasonAgainst(JobOutline pretrained) =>
         settings.Keys.FirstOrDefault(IsOfOthers) is { } key ? $"--set {key} is a setting of another model"
         : settings.TryRead(pretrained, kinds) is null ? "its last layer cannot be solved with these settings"
         : network.Lack is { } lack ? $"{lack}. Install the tool again"

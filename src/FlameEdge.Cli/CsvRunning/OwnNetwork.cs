@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -31,7 +32,7 @@ internal sealed record OwnNetwork(string Folder)
     public static bool IsIn(ModelSpec file) => Array.TrueForAll(s_tensors, TrainableFile.Read(file).Graph.Initializers.ContainsKey);
 
     /// <summary>The job with this network and a solved last layer. It names the copy that <see cref="CopyTo"/> writes.</summary>
-    public static CsvJob Into(CsvJob job) =>
+    public static JobOutline Into(JobOutline job) =>
         job with
         {
             Model = new()

@@ -1,3 +1,4 @@
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -19,7 +20,7 @@ internal static class PictureModel
 
     /// <summary>The job of an autoencoder. The built-in one takes the texture, because it does not learn thousands of pixels.</summary>
     /// <param name="decisions">Gets a line about the choice.</param>
-    public static CsvJob ChooseAutoencoder(CsvJob job, GivenSettings settings, List<string> decisions)
+    public static JobOutline ChooseAutoencoder(JobOutline job, GivenSettings settings, List<string> decisions)
     {
         if (job.Model.Kind != "mlp")
         {
@@ -37,7 +38,7 @@ internal static class PictureModel
 
     /// <summary>The job of Canoe sites. A site has too few pictures for a dense network on their pixels.</summary>
     /// <param name="decisions">Gets a line about the choice.</param>
-    public static CsvJob ChooseForSites(CsvJob job, GivenSettings settings, List<string> decisions)
+    public static JobOutline ChooseForSites(JobOutline job, GivenSettings settings, List<string> decisions)
     {
         if (job.Model.Kind != "mlp" || settings.Keys.Any(static key => key.Split('.').Any(s_ofPixels.Contains)))
         {
@@ -51,7 +52,7 @@ internal static class PictureModel
     /// <summary>The job with the model that suits the pictures and the settings.</summary>
     /// <param name="job">The job with the built-in network, or with the kind that a setting names.</param>
     /// <param name="decisions">Gets a line with the reason for a network.</param>
-    public static CsvJob Choose(CsvJob job, long pictures, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    public static JobOutline Choose(JobOutline job, long pictures, GivenSettings settings, KindCatalog kinds, List<string> decisions)
     {
         // The loss of trees on a few hundred pictures rises while their accuracy still grows, so they do not stop early.
         var trees = job with

@@ -5,6 +5,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.Declared;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -22,7 +23,7 @@ internal static class PretrainedNetwork
     /// <summary>The job with a new last layer, if the network has other outputs than the files have classes.</summary>
     /// <param name="request">Has what the network's file records. A network that knows all classes keeps its outputs.</param>
     /// <param name="decisions">Gets a line if the job is changed.</param>
-    public static CsvJob Fit(CsvJob job, CsvRequest request, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    public static JobOutline Fit(JobOutline job, CsvRequest request, GivenSettings settings, KindCatalog kinds, List<string> decisions)
     {
         if (!request.IsBeforeSolving && Path.GetFileName(job.Model.Path) == OwnNetwork.FileName)
         {
@@ -76,7 +77,7 @@ internal static class PretrainedNetwork
     }
 
     /// <summary>The job with one of <see cref="LastLayers"/>. No other layer learns.</summary>
-    public static CsvJob WithLastLayer(CsvJob job, string kind) =>
+    public static JobOutline WithLastLayer(JobOutline job, string kind) =>
         job with
         {
             Model = job.Model with { LastLayer = kind, TrainLast = kind == LastLayers.Scaled ? 1 : null },

@@ -3,6 +3,7 @@ using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -75,7 +76,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
     }
 
     // Releases up to 3bb77835 made the job 'whole', which learns the pixels of all folders.
-    private MadeJob OfGoodParts(CsvJob job, SiteFolders sites, MadeJob whole, KindCatalog kinds, List<string> decisions)
+    private MadeJob OfGoodParts(JobOutline job, SiteFolders sites, MadeJob whole, KindCatalog kinds, List<string> decisions)
     {
         List<PartFolders> parts = [.. sites.Folders.Select(site => new PartFolders(site, request.LearnsAllFolders))];
         decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
@@ -97,7 +98,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         };
     }
 
-    private CsvJob JobOf(string[] paths)
+    private JobOutline JobOf(string[] paths)
     {
         var predict = request.Predict ?? request.Model?.Predict;
         var predictsInput = (settings.Basics(paths).Predict ?? predict) == "input";
@@ -130,13 +131,13 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             WindowFeatures = request.Model?.Window?.Features ?? [],
             HasRawWindows = request.Model is { Window: null or { IsRaw: true } } || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
-            EarlyStop = CsvJob.EarlyStopOf(model),
+            EarlyStop = JobOutline.EarlyStopOf(model),
             Mean = request.Mean,
             Deviation = request.Deviation,
         };
     }
 
-    private CsvJob WithPictures(CsvJob job, SiteFolders sites, KindCatalog kinds, List<string> decisions)
+    private JobOutline WithPictures(JobOutline job, SiteFolders sites, KindCatalog kinds, List<string> decisions)
     {
         if ((request.Model?.Described?.Description.Bits ?? PictureDepth.Of(DataFolder.Everywhere, sites.Folders)) is { } bits)
         {
@@ -149,7 +150,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             : OnNetwork(job, sites.FileCount, kinds, decisions) ?? PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
     }
 
-    private CsvJob? OnNetwork(CsvJob job, long pictures, KindCatalog kinds, List<string> decisions) =>
+    private JobOutline? OnNetwork(JobOutline job, long pictures, KindCatalog kinds, List<string> decisions) =>
         request.IsBeforeSolving ? null : new NetworkChoice(OwnNetwork.OfTool, settings, kinds).Choose(job, pictures, decisions);
 
     // An ending that is not read counts too, so that the error says how to convert the files.

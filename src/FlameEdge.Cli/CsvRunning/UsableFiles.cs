@@ -7,6 +7,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Playing.Reading;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -46,7 +47,7 @@ internal static partial class UsableFiles
     }
 
     /// <summary>Rewrites a reader's message to suggest <c>--set</c> instead of a key, because the job file does not exist yet.</summary>
-    public static string ForCommandLine(string message) => CsvKey().Replace(message, $"--set \"datasets.{CsvJob.Dataset}.csv=${{value}}\"");
+    public static string ForCommandLine(string message) => CsvKey().Replace(message, $"--set \"datasets.{JobOutline.Dataset}.csv=${{value}}\"");
 
     private static Header HeaderOf(string path, string? label, CsvSpec csv)
     {

@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
@@ -20,7 +20,7 @@ internal static class RowsJob
     {
         var entry = RowsEntry.Of<T>(options, label);
         var rows = trainers.ToDictionary(static one => one.Key, one => entry.RowsOf(one.Key, _ => one.Value), StringComparer.Ordinal);
-        var plan = new CsvJob([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
+        var plan = new JobOutline([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
         {
             Origin = "the job of FromRows",
             PredictsNumbers = options.PredictsNumbers,

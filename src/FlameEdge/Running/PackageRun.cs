@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Data.Code;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;

@@ -1,3 +1,4 @@
+using FlameEdge.Planning;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
@@ -8,7 +9,7 @@ internal static class SensorJob
     private const string EarlyStop = ", earlyStop: 5";
 
     // An answer may give only 40 rows. Two epochs of those are so few steps that a network stays at chance on real vibration.
-    private const string RawTraining = $"optimizer: adam, learningRate: {CsvJob.DeepLearningRate}, steps: 100";
+    private const string RawTraining = $"optimizer: adam, learningRate: {JobOutline.DeepLearningRate}, steps: 100";
 
     /// <param name="dataset">The dataset's name on all agents.</param>
     /// <param name="isShared">True for one federated model, false for a live Canoe job.</param>

@@ -314,7 +314,7 @@ public sealed class ChangeForecastTests : IDisposable
     [Fact]
     public void A_job_that_learns_the_change_is_another_job_for_a_resume()
     {
-        var made = new CsvJob([Meter("old.csv", Rising)], "kw", new() { Kind = "trees" })
+        var made = new JobOutline([Meter("old.csv", Rising)], "kw", new() { Kind = "trees" })
         {
             PredictsNumbers = true,
             Ahead = TimeSpan.FromDays(1),

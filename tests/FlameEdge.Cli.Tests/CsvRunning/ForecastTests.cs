@@ -67,7 +67,7 @@ public sealed class ForecastTests : IDisposable
     [Fact]
     public void A_job_with_a_calendar_is_another_job_for_a_resume()
     {
-        var made = new CsvJob([Meter()], "kw", new() { Kind = "trees" }) { PredictsNumbers = true, Ahead = TimeSpan.FromDays(1) };
+        var made = new JobOutline([Meter()], "kw", new() { Kind = "trees" }) { PredictsNumbers = true, Ahead = TimeSpan.FromDays(1) };
         var plain = made.Read();
         var dated = (made with { Calendar = ["hour"] }).Read();
 

@@ -108,7 +108,7 @@ public sealed class OwnNetworkTests : IDisposable
     public void A_tool_without_the_file_names_it_and_leaves_the_pictures_to_the_texture()
     {
         var site = _sites.Pictures("site-1", 2);
-        var job = new CsvJob([site], "", new() { Kind = "cnn" }) { Format = SampleFormats.Pictures };
+        var job = new JobOutline([site], "", new() { Kind = "cnn" }) { Format = SampleFormats.Pictures };
         var choice = new NetworkChoice(new(site), new(new JobSource(YamlSpecReader.Read), []), new());
         List<string> decisions = [];
 

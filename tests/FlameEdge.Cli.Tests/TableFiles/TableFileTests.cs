@@ -62,7 +62,7 @@ public sealed class TableFileTests : IDisposable
 
         Assert.Equal(
             expected,
-            await ResultsAsync(Workbook(Cells), "--set", $"datasets.{CsvJob.Dataset}.csv={{ separator: ';', decimal: ',' }}")
+            await ResultsAsync(Workbook(Cells), "--set", $"datasets.{JobOutline.Dataset}.csv={{ separator: ';', decimal: ',' }}")
         );
     }
 

@@ -3,6 +3,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -12,7 +13,7 @@ namespace FlameEdge.Cli.CsvRunning.Forecasts;
 /// <summary>Chooses what the job of <c>--ahead</c> learns, and from which inputs, if its files have dates.</summary>
 internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindCatalog kinds)
 {
-    private const string Set = $"--set datasets.{CsvJob.Dataset}";
+    private const string Set = $"--set datasets.{JobOutline.Dataset}";
 
     // In less time, some weekdays occur only once.
     private const int FewestDays = 14;
@@ -31,7 +32,7 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
     /// <summary>The job with its time ahead and its inputs.</summary>
     /// <param name="decisions">Gets the lines that explain the choice.</param>
     /// <exception cref="DatasetException">The times that <c>--ahead</c> needs cannot be read.</exception>
-    public CsvJob Fit(CsvJob job, List<string> decisions, CancellationToken cancellationToken)
+    public JobOutline Fit(JobOutline job, List<string> decisions, CancellationToken cancellationToken)
     {
         job = job with { Ahead = Ahead };
         if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry || entry["ahead"] is null)
@@ -100,7 +101,7 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
         );
     }
 
-    private static CsvJob WithCalendar(CsvJob job, int days, List<string> decisions)
+    private static JobOutline WithCalendar(JobOutline job, int days, List<string> decisions)
     {
         var use =
             days < FewestDays
@@ -129,7 +130,7 @@ internal sealed class Forecast(CsvRequest request, GivenSettings settings, KindC
         catch (DatasetException fault) when (source.Time.Count == 0)
         {
             throw new DatasetException(
-                $"{fault.Message}. Here that is {Set}.time=COLUMN, or --set \"datasets.{CsvJob.Dataset}.time=[DATE, TIME]\"",
+                $"{fault.Message}. Here that is {Set}.time=COLUMN, or --set \"datasets.{JobOutline.Dataset}.time=[DATE, TIME]\"",
                 fault
             );
         }

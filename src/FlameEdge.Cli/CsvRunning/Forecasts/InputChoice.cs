@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Cli.Output;
 using FlameEdge.Models.Loading;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -30,7 +31,7 @@ internal sealed class InputChoice(
     /// <summary>The job with the chosen inputs.</summary>
     /// <param name="job">A job that learns the change.</param>
     /// <param name="days">The days of the longest file.</param>
-    public CsvJob Fit(CsvJob job, int days, CancellationToken cancellationToken)
+    public JobOutline Fit(JobOutline job, int days, CancellationToken cancellationToken)
     {
         if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } entry)
         {
@@ -76,9 +77,9 @@ internal sealed class InputChoice(
 
     private static string Text(double error) => error.ToString("G4", CultureInfo.InvariantCulture);
 
-    private static string Option(string setting) => $"--set {ShellWord.Of($"datasets.{CsvJob.Dataset}.{setting}")}";
+    private static string Option(string setting) => $"--set {ShellWord.Of($"datasets.{JobOutline.Dataset}.{setting}")}";
 
-    private CsvJob WithHistory(CsvJob job, double plain, (double Error, double WithoutHistory) tried)
+    private JobOutline WithHistory(JobOutline job, double plain, (double Error, double WithoutHistory) tried)
     {
         var gains = tried.Error < plain;
         if (tried.Error <= (1 - ClearGain) * plain || (gains && tried.WithoutHistory <= (1 + MostLoss) * plain))
@@ -98,5 +99,5 @@ internal sealed class InputChoice(
         return job;
     }
 
-    private bool IsValid(CsvJob job) => settings.TryRead(job, kinds) is not null;
+    private bool IsValid(JobOutline job) => settings.TryRead(job, kinds) is not null;
 }

@@ -4,6 +4,7 @@ using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -108,7 +109,7 @@ internal sealed class InputTrial(JobSpec job, ModelSpec model, DataDescription d
         trainer.Initialize(job.Seed);
         trainer.Save(trees);
         var best = (Error: double.PositiveInfinity, WithoutHistory: double.PositiveInfinity, Round: 0);
-        for (var round = 0; round < shape.Rounds && round <= best.Round + CsvJob.EarlyStopOf(model); round++)
+        for (var round = 0; round < shape.Rounds && round <= best.Round + JobOutline.EarlyStopOf(model); round++)
         {
             trainer.Sum(rows, sums, cancellationToken);
             grower.Step(new RoundChange(sums) { Rows = rows.Count }, trees);

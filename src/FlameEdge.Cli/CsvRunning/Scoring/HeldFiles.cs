@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology.Reading;
 
@@ -34,7 +35,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
     private string Remedy => isAllowed ? "give at least two files of each class" : "test it on other files";
 
     /// <summary>The lines that explain the decision.</summary>
-    public IReadOnlyList<string> LinesOf(CsvJob job)
+    public IReadOnlyList<string> LinesOf(JobOutline job)
     {
         var files = DeviceFiles.Of(job.Paths);
         var names = ShortList.Of(_held.Select(at => files.Devices[at] + files.Extension), most: 6);
@@ -44,7 +45,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
     }
 
     /// <summary>The job's tree, with the held-back files as its evaluation. They are read with the settings of the other files.</summary>
-    public SpecMapping TreeOf(CsvJob job, GivenSettings settings)
+    public SpecMapping TreeOf(JobOutline job, GivenSettings settings)
     {
         // The entries share no nodes, because the job reader replaces parameters in place.
         var tree = settings.TreeOf(job);
@@ -62,7 +63,7 @@ internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
         scored.Set(Text("merge"), Text("true"));
         if (scored["standardize"] is SpecScalar { Text: "pooled" })
         {
-            scored.Set(Text("standardize"), new SpecMapping(tree.Position, [new SpecEntry(Text("like"), Text(CsvJob.Dataset))]));
+            scored.Set(Text("standardize"), new SpecMapping(tree.Position, [new SpecEntry(Text("like"), Text(JobOutline.Dataset))]));
         }
 
         tree.Set(Text("datasets"), new SpecSequence(tree.Position, [Part(first, isHeld: false), scored]));

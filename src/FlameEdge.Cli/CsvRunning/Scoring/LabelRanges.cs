@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 
 namespace FlameEdge.Cli.CsvRunning.Scoring;
 

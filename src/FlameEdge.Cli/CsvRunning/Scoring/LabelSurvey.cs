@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
@@ -54,7 +54,7 @@ internal sealed class LabelSurvey
             .Concat(_numbers.Where(static one => one.Correlation.IsCopy).Select(static one => Doubt(one.Name, "it differs only in scale")));
 
     /// <summary>Reads the files of a job.</summary>
-    public static LabelSurvey Of(FileSurvey files, CsvJob job, GivenFiles given, CancellationToken cancellationToken)
+    public static LabelSurvey Of(FileSurvey files, JobOutline job, GivenFiles given, CancellationToken cancellationToken)
     {
         var survey = new LabelSurvey { Groups = ReadingBudget.Within(null, () => GroupsOf(files, job, given.Csv), cancellationToken) };
         foreach (var column in files.Columns.Where(one => one != files.Column(job.Label) && one is { WhyNoFeature: null, IsNumeric: true }))
@@ -96,7 +96,7 @@ internal sealed class LabelSurvey
             column
         );
 
-    private static RowGroups[] GroupsOf(FileSurvey files, CsvJob job, CsvSpec csv)
+    private static RowGroups[] GroupsOf(FileSurvey files, JobOutline job, CsvSpec csv)
     {
         var columns = files
             .Columns.Where(one => one != files.Column(job.Label) && one.WhyNoFeature is null or ColumnUse.Text or ColumnUse.PartlyText)

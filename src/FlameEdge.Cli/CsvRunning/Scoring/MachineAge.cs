@@ -1,4 +1,4 @@
-using FlameEdge.Choosing;
+using FlameEdge.Planning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Models.Description;
 using FlameEdge.Running;
@@ -34,7 +34,7 @@ internal sealed class MachineAge
     /// <summary>The age in the files of a job; null if they have none, or if the features are already decided.</summary>
     /// <param name="read">The job with the user's settings; null if it is not valid.</param>
     /// <param name="known">What the given model file has learned from; null without one. Such a model gets no further input.</param>
-    public static MachineAge? Of(LabelSurvey labels, CsvJob job, JobSpec? read, DataDescription? known)
+    public static MachineAge? Of(LabelSurvey labels, JobOutline job, JobSpec? read, DataDescription? known)
     {
         if (read?.Datasets.Values.FirstOrDefault()?.Source is not { Features: [], Window: null } source)
         {

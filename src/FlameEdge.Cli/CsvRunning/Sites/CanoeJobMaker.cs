@@ -1,5 +1,6 @@
 using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Diagnostics;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -14,7 +15,7 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
 
     /// <summary>The job with sites in place of trainers.</summary>
     /// <exception cref="TopologyException">Sites cannot learn this job.</exception>
-    public static CsvJob WithSites(CsvJob job)
+    public static JobOutline WithSites(JobOutline job)
     {
         CanoeRefusals.OfJob(job);
         return job with { Model = job.Model.Kind == UsualKind ? job.Model with { Hidden = [64, 32] } : job.Model, Sites = new() };
@@ -23,7 +24,7 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
     /// <summary>Makes the job for CSV files.</summary>
     /// <param name="lines">The decisions so far. It gets further ones.</param>
     /// <exception cref="FlameEdgeException">The files cannot be read, or their sites cannot learn.</exception>
-    public MadeJob OfTables(CsvJob job, LabelSurvey labels, List<string> lines, string? folder, CancellationToken cancellationToken)
+    public MadeJob OfTables(JobOutline job, LabelSurvey labels, List<string> lines, string? folder, CancellationToken cancellationToken)
     {
         var sites = new FolderSites(request.Paths, job.Paths);
         if (sites.AreFolders)
@@ -40,15 +41,15 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
 
     /// <summary>Makes the job for arrays, pictures or recordings.</summary>
     /// <inheritdoc cref="OfTables"/>
-    public MadeJob OfSamples(CsvJob job, List<string> lines, string newData, string? folder, CancellationToken cancellationToken)
+    public MadeJob OfSamples(JobOutline job, List<string> lines, string newData, string? folder, CancellationToken cancellationToken)
     {
         var (tree, doubts) = Fitted(job, settings.TreeOf, lines, cancellationToken);
         return new(tree, kinds, folder, lines) { NewData = newData, Doubts = doubts };
     }
 
     private (SpecMapping Tree, FileDoubt[] Doubts) Fitted(
-        CsvJob job,
-        Func<CsvJob, SpecMapping> treeOf,
+        JobOutline job,
+        Func<JobOutline, SpecMapping> treeOf,
         List<string> lines,
         CancellationToken cancellationToken
     )

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Diagnostics;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -48,7 +49,7 @@ internal static class CanoeRefusals
 
     /// <summary>Checks what the files and the model have decided.</summary>
     /// <exception cref="TopologyException">Sites cannot learn this job.</exception>
-    public static void OfJob(CsvJob job)
+    public static void OfJob(JobOutline job)
     {
         if (job.Model.IsTrees)
         {

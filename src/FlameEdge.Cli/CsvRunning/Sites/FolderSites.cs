@@ -1,3 +1,4 @@
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology.Reading;
 
@@ -27,7 +28,7 @@ internal sealed class FolderSites
     public bool AreFolders { get; }
 
     /// <summary>The job's tree, with an entry under <c>datasets</c> for each site. The settings apply to all of them.</summary>
-    public SpecMapping TreeOf(CsvJob job, GivenSettings settings)
+    public SpecMapping TreeOf(JobOutline job, GivenSettings settings)
     {
         var tree = settings.TreeOf(job);
         if (!AreFolders)

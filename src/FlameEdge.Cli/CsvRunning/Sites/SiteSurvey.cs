@@ -5,6 +5,7 @@ using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Planning;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -61,9 +62,9 @@ internal sealed class SiteSurvey
 
     /// <summary>The settings that suit these rows.</summary>
     /// <param name="ofModel">The classes of the given network. If it knows all classes of the sites, it keeps its outputs.</param>
-    public CsvSites Settings(IReadOnlyList<string> ofModel)
+    public SiteOutline Settings(IReadOnlyList<string> ofModel)
     {
-        var batchRows = (int)Math.Clamp(_sites.Min(static site => site.Report.Rows), 1, CsvSites.UsualBatchRows);
+        var batchRows = (int)Math.Clamp(_sites.Min(static site => site.Report.Rows), 1, SiteOutline.UsualBatchRows);
         var saveEvery = _sites.Max(static site => site.Report.Rows) / (batchRows * MaxSavings);
         var usualCount = new DirectorySettings().LeastCount;
         return new()
@@ -79,9 +80,9 @@ internal sealed class SiteSurvey
     }
 
     /// <summary>The lines that explain what the sites can borrow, and which settings were fitted to them.</summary>
-    public IEnumerable<string> Lines(CsvSites settings)
+    public IEnumerable<string> Lines(SiteOutline settings)
     {
-        if (settings.BatchRows < CsvSites.UsualBatchRows && _job.Training.BatchSize == CsvSites.UsualBatchRows)
+        if (settings.BatchRows < SiteOutline.UsualBatchRows && _job.Training.BatchSize == SiteOutline.UsualBatchRows)
         {
             var (_, name, report) = _sites.MinBy(static site => site.Report.Rows);
             yield return $"{name} has only {report.Rows} rows to learn from, so all sites learn in batches of {settings.BatchRows}";

@@ -1,6 +1,6 @@
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Running;
+namespace FlameEdge.Planning;
 
 /// <summary>File paths as a job names them: a common folder, an entry under <c>devices</c> for each file, and a common extension.</summary>
 internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices, string Extension)

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Cli.CsvRunning;
+namespace FlameEdge.Writing;
 
 /// <summary>Writes a job's tree as YAML that people can edit, and that reads as the same tree.</summary>
 internal static partial class SpecYaml

@@ -4,7 +4,7 @@ using System.Text;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 
-namespace FlameEdge.Cli.CsvRunning;
+namespace FlameEdge.Running;
 
 /// <summary>Saves a job beside the results. It never replaces a job that a person wrote or edited.</summary>
 internal static class SavedJob
@@ -41,7 +41,7 @@ internal static class SavedJob
 
     private static string PathOf(string folder, int number) => Path.Combine(folder, number == 1 ? "job.yaml" : $"job-{number}.yaml");
 
-    private static bool IsReadable(string path) => File.Exists(path) && new FileInfo(path).Length <= Reading.YamlSpecReader.MaxLength;
+    private static bool IsReadable(string path) => File.Exists(path) && new FileInfo(path).Length <= Cli.Reading.YamlSpecReader.MaxLength;
 
     private static bool IsUnchanged(string path)
     {

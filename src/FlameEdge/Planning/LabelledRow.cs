@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>A row of a file that has a label.</summary>
 /// <param name="Row">Its place in the file.</param>

@@ -6,12 +6,12 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>A job of <c>FromCsv</c> or <c>FromRows</c>. It gets its <see cref="TableChoice"/> when it runs and reads its rows.</summary>
 /// <param name="Plan">Made the job.</param>
 /// <param name="Made">The job before the program changed it. What the program has replaced stays as it is.</param>
-internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
+internal sealed record OpenJob(JobOutline Plan, JobSpec Made)
 {
     /// <summary>False if the program has set the categories.</summary>
     public bool ChoosesCategories { get; init; } = true;
@@ -20,7 +20,7 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
     public bool ChoosesTraining { get; init; } = true;
 
     /// <summary>The job that releases up to 0.5.0 made from the same call, if it had another model. Their runs resume with it.</summary>
-    public CsvJob? Former { get; init; }
+    public JobOutline? Former { get; init; }
 
     /// <summary>The job, marked as open.</summary>
     public JobSpec Job => Made with { Origin = this };
@@ -28,11 +28,11 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
     /// <summary>Makes the job. When trees stop improving, they end by also learning from the held-out rows.</summary>
     /// <param name="categories">The columns of texts that the program names; null to choose them.</param>
     /// <exception cref="TopologyException">The job is invalid.</exception>
-    public static OpenJob Of(CsvJob plan, string? encoding = null, IEnumerable<string>? categories = null)
+    public static OpenJob Of(JobOutline plan, string? encoding = null, IEnumerable<string>? categories = null)
     {
         plan = plan with
         {
-            EarlyStop = plan.Model.IsTrees ? CsvJob.EarlyStopOf(plan.Model) : null,
+            EarlyStop = plan.Model.IsTrees ? JobOutline.EarlyStopOf(plan.Model) : null,
             LearnsHeldOut = true,
             Categories = [.. categories ?? []],
         };
@@ -119,7 +119,7 @@ internal sealed record OpenJob(CsvJob Plan, JobSpec Made)
         && ReferenceEquals(job.Model, Made.Model)
         && (job.Rounds.Count, job.Rounds.EarlyStop) == (Made.Rounds.Count, Made.Rounds.EarlyStop);
 
-    private JobSpec[] Formerly(JobSpec job, CsvJob? plan) =>
+    private JobSpec[] Formerly(JobSpec job, JobOutline? plan) =>
         plan?.Read() is { } former
             ?
             [

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Decides whether one column holds categories, and not identifiers, names, times, remarks or the label in other words.</summary>
 internal sealed partial class TextValues(string name)

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Summarizes the values of one column over all files, in bounded memory.</summary>
 internal sealed partial class ColumnValues(string name)

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>The rows of a table that have a label. They take no memory of their own.</summary>
 internal sealed class LabelledRows

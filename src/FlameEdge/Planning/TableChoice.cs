@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>What a made job takes from the content of its tables. <c>run</c>, <c>FromCsv</c> and <c>FromRows</c> all use it.</summary>
 /// <param name="Categories">The columns of texts that the model learns from.</param>

@@ -4,13 +4,13 @@ using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Writing;
 
-namespace FlameEdge.Running;
+namespace FlameEdge.Planning;
 
 /// <summary>Builds a job for data files in the form of a job file, so that it gets the same defaults and checks.</summary>
 /// <param name="Paths">The full paths of the files, one for each trainer.</param>
 /// <param name="Label">The column to predict.</param>
 /// <param name="Model">The model to learn.</param>
-internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSpec Model)
+internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, ModelSpec Model)
 {
     /// <summary>The name of the job's only entry under <c>datasets</c>.</summary>
     public const string Dataset = "files";
@@ -125,7 +125,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     public int? LastLayerInputs { get; init; }
 
     /// <summary>The settings of a Canoe job, which has a site for each file; null for a federated job.</summary>
-    public CsvSites? Sites { get; init; }
+    public SiteOutline? Sites { get; init; }
 
     /// <summary>Sets further keys of the entry under <c>datasets</c>; null for none.</summary>
     public Action<SpecMapping>? ChangeEntry { get; init; }
@@ -222,7 +222,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     private SpecMapping Channel(string name, string other, SpecMapping tags) =>
         Map(("name", Text(name)), ("pair", List([Text("site"), Text(other)])), ("funcTags", tags));
 
-    private SpecMapping? CanoeNode(CsvSites sites) =>
+    private SpecMapping? CanoeNode(SiteOutline sites) =>
         Map(("classes", List(sites.Classes.Select(Text))), ("leastCount", Number(sites.LeastCount)), ("saveEvery", Number(sites.SaveEvery)))
             is { Entries.Count: > 0 } keys
             ? keys

@@ -1,7 +1,7 @@
 using FlameEdge.Data.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Finds the columns of texts that a model can learn from as categories.</summary>
 internal static class TextColumns

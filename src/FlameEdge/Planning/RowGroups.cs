@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Groups the rows by a column of texts or whole numbers, to find machines that each have a label of their own.</summary>
 /// <remarks>A class counts as a label of 0 or 1, so the same variance serves classes and measured values.</remarks>

@@ -1,7 +1,7 @@
-namespace FlameEdge.Running;
+namespace FlameEdge.Planning;
 
-/// <summary>The settings that turn a <see cref="CsvJob"/> into a Canoe job.</summary>
-internal sealed record CsvSites
+/// <summary>The settings that turn a <see cref="JobOutline"/> into a Canoe job.</summary>
+internal sealed record SiteOutline
 {
     /// <summary>The rows of a batch, unless a site has fewer.</summary>
     public const int UsualBatchRows = 16;

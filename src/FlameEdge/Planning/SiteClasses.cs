@@ -1,7 +1,7 @@
 using FlameEdge.Data.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Compares the classes of a job's sites.</summary>
 internal static class SiteClasses

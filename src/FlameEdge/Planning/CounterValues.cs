@@ -1,6 +1,6 @@
 using FlameEdge.Data.Csv;
 
-namespace FlameEdge.Choosing;
+namespace FlameEdge.Planning;
 
 /// <summary>Finds a column that counts up anew in each file, as the cycles or hours of a machine do.</summary>
 internal sealed class CounterValues
