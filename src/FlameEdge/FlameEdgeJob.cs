@@ -1,10 +1,13 @@
 using System.Diagnostics.CodeAnalysis;
-using FlameEdge.Planning;
 using FlameEdge.Diagnostics;
 using FlameEdge.FromCode;
+using FlameEdge.Planning;
+using FlameEdge.Planning.Programs;
 using FlameEdge.Rounds;
 using FlameEdge.Running;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+using FlameEdge.Writing;
 
 namespace FlameEdge;
 
@@ -33,7 +36,7 @@ public static class FlameEdgeJob
         options ??= new();
 
         // Leaves the caller's thread, because a desktop application may block its UI thread while it waits for the result.
-        return Task.Run(() => new PackageRun(options, progress).RunAsync(options.Read(path), cancellationToken), cancellationToken);
+        return Task.Run(() => new PackageRun(options, progress).RunAsync(path, cancellationToken), cancellationToken);
     }
 
     /// <summary>Runs a job that your program has created or changed, such as one from <c>FromCsv</c> or <c>FromRows</c>.</summary>
@@ -52,20 +55,24 @@ public static class FlameEdgeJob
         ArgumentNullException.ThrowIfNull(job);
         options ??= new();
         return options.Overrides.Count == 0
-            ? Task.Run(() => new PackageRun(options, progress).RunAsync(options.PlanOf(job), cancellationToken), cancellationToken)
+            ? Task.Run(
+                () => new PackageRun(options, progress).RunAsync(options.PlanOf(job), job: null, cancellationToken),
+                cancellationToken
+            )
             : throw new ArgumentException("Overrides change a job file. Change the job itself: job with { … }", nameof(options));
     }
 
     /// <summary>
     /// Creates a job that learns to predict a column of CSV files with boosted trees. Each file holds the rows of one trainer, which does
-    /// not share them. A fifth of the rows is held out to test the model, and the last rounds then learn from these rows too.
+    /// not share them. A fifth of the rows is held out to test the model, or whole files if each has one class.
     /// </summary>
-    /// <remarks>When the job runs, it chooses the columns of texts to learn from, as <c>flame-edge run --label</c> does.</remarks>
+    /// <remarks>When the job runs, it gets the choices and warnings of <c>flame-edge run --label</c>.</remarks>
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="rounds">The rounds of a linear model, which is then learned in place of trees; null for trees.</param>
     /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
     /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
+    /// <param name="ignore">The columns that are not learned from; null for none.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
     public static JobSpec FromCsv(
@@ -73,30 +80,35 @@ public static class FlameEdgeJob
         string label,
         int? rounds = null,
         string? encoding = null,
-        IEnumerable<string>? categories = null
+        IEnumerable<string>? categories = null,
+        IEnumerable<string>? ignore = null
     )
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentOutOfRangeException.ThrowIfLessThan(rounds ?? 1, 1, nameof(rounds));
-        var linear = new JobOutline(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds ?? JobOutline.NetworkRounds };
-        return rounds is null
-            ? (OpenJob.Of(linear with { Model = new() { Kind = ModelSpec.TreesKind } }, encoding, categories) with { Former = linear }).Job
-            : (OpenJob.Of(linear, encoding, categories) with { ChoosesTraining = false }).Job;
+        return OfFiles(
+            new(PathsOf(files), label, new() { Kind = rounds is null ? ModelSpec.TreesKind : "softmax" }),
+            rounds,
+            encoding,
+            categories,
+            ignore
+        );
     }
 
     /// <summary>
     /// Creates a job that learns to predict a column of CSV files with a model of your choice. Each file holds the rows of one trainer.
     /// </summary>
     /// <remarks>
-    /// A fifth of the rows is held out to test the model. Trees need no settings. A network learns for 20 rounds, or for up to 200 rounds
-    /// of one step if a file lacks a class.
+    /// A fifth of the rows is held out to test the model. Trees need no settings. A network learns for up to 20 rounds, or for up to 200
+    /// rounds of one step if a file lacks a class.
     /// </remarks>
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="model">The model to learn. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
     /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
     /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
+    /// <param name="ignore">The columns that are not learned from; null for none.</param>
     /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
     /// <exception cref="TopologyException">The model's settings do not fit its kind.</exception>
@@ -105,13 +117,14 @@ public static class FlameEdgeJob
         string label,
         ModelSpec model,
         string? encoding = null,
-        IEnumerable<string>? categories = null
+        IEnumerable<string>? categories = null,
+        IEnumerable<string>? ignore = null
     )
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentNullException.ThrowIfNull(model);
-        return OpenJob.Of(new(PathsOf(files), label, model), encoding, categories).Job;
+        return OfFiles(new(PathsOf(files), label, model), rounds: null, encoding, categories, ignore);
     }
 
     /// <summary>Creates a job that learns to predict a column of rows that your code gives.</summary>
@@ -160,6 +173,28 @@ public static class FlameEdgeJob
         return trainers.Count > 0
             ? RowsJob.Of(trainers, label, options ?? new())
             : throw new ArgumentException("There are no trainers. Give the rows of at least one", nameof(trainers));
+    }
+
+    private static JobSpec OfFiles(
+        JobOutline outline,
+        int? rounds,
+        string? encoding,
+        IEnumerable<string>? categories,
+        IEnumerable<string>? ignore
+    )
+    {
+        var place = new SpecPosition(outline.Origin);
+        List<SpecOverride> values = rounds is null
+            ? []
+            : [ProgramJob.Value(outline, new("rounds.count", $"{rounds}")), ProgramJob.Value(outline, new("rounds.earlyStop", "0"))];
+        if (categories?.Select(name => new SpecScalar(place, SpecJson.Escaped(name))).ToList() is { } names)
+        {
+            values.Add(
+                new(Setting.OfDataset("categories").Key, names is [] ? new SpecScalar(place, "none") : new SpecSequence(place, names))
+            );
+        }
+
+        return ProgramJob.Of(outline with { Ignore = [.. ignore ?? []] }, values, encoding);
     }
 
     private static string[] PathsOf(IEnumerable<string> files)

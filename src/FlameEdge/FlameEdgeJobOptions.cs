@@ -87,18 +87,23 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     /// <exception cref="TopologyException">The job and these rows do not fit together.</exception>
     internal JobPlan PlanOf(JobSpec job) => Expansion.Expand(JobRows.Bind(job, _datasets));
 
-    /// <summary>Reads the job file at <paramref name="path"/> with these options.</summary>
-    /// <exception cref="TopologyException">The job is invalid.</exception>
-    internal JobPlan Read(string path)
+    /// <summary>Reads the job file at <paramref name="path"/> for these options' roles and kinds.</summary>
+    internal JobReading Read(string path, IReadOnlyList<string> settings, string? encoding)
     {
         var parts = Parts; // The job file can name these engines too.
-        var roles = ChosenWorkers.RolesOf([.. Workers]);
-        var reading = new JobSource(YamlSpecReader.Read, Kinds).Read(
+        return new JobSource(YamlSpecReader.Read, Kinds).Read(
             path,
-            [.. Overrides.Select(static value => $"{value.Key}={value.Value}")],
+            settings,
             parts.Roles.Names,
-            roles
+            ChosenWorkers.RolesOf([.. Workers]),
+            encoding
         );
+    }
+
+    /// <summary>The workers of a job file, with the rows of <see cref="AddRows"/>.</summary>
+    /// <exception cref="TopologyException">The job is invalid.</exception>
+    internal JobPlan PlanOf(JobReading reading)
+    {
         var plan = reading.Plan ?? throw new TopologyException(string.Join('\n', reading.Found.All));
         if (_datasets.All.Count == 0)
         {
@@ -111,10 +116,9 @@ public sealed class FlameEdgeJobOptions : IKindOwner
         }
 
         var problems = new SpecProblems();
-        var full = Path.GetFullPath(path);
-        var folder = Directory.Exists(full) ? full : Path.GetDirectoryName(full)!; // A file has a folder.
+        var folder = Path.GetDirectoryName(reading.File)!; // A text comes from a file, which has a folder.
         return PlanOf(
-            JobReader.Read(filled, folder, [], parts.Roles.Names, Kinds, problems, roles)
+            JobReader.Read(filled, folder, [], Parts.Roles.Names, Kinds, problems, ChosenWorkers.RolesOf([.. Workers]))
                 ?? throw new TopologyException(string.Join('\n', problems.All))
         );
     }

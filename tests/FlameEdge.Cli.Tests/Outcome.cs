@@ -58,15 +58,17 @@ public sealed partial record Outcome(int Code, string Output, string Error)
     }
 
     /// <summary>
-    /// Nothing in the folder that looks like a result, and nothing left of an attempt at one. What workers reported of their data may stand
-    /// there.
+    /// Nothing in the folder that looks like a result, and nothing left of an attempt at one. The job, and what workers reported of their
+    /// data, may stand there.
     /// </summary>
     public static void HasNoResults(string folder)
     {
         var files = Directory.Exists(folder)
             ? Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(folder, path)).ToList()
             : [];
-        Assert.DoesNotContain(files, file => !file.StartsWith("state", StringComparison.Ordinal) && file != "events.jsonl");
+        Assert.DoesNotContain(files, file =>
+            !file.StartsWith("state", StringComparison.Ordinal) && file is not ("events.jsonl" or "job.yaml")
+        );
         HasNothingHalfWritten(folder);
     }
 

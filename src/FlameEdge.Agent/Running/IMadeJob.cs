@@ -1,5 +1,7 @@
-using FlameEdge.Models.Description;
+using FlameEdge.Agent.Reading;
+using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Running;
@@ -10,17 +12,18 @@ internal interface IMadeJob
     /// <summary>The folder of the results.</summary>
     string Folder { get; }
 
-    /// <summary>The job with which the run in <see cref="Folder"/> continues. An earlier release may have begun that run.</summary>
-    IMadeJob ForResume();
+    /// <summary>What the run stores of the job.</summary>
+    StoredJob Stored { get; }
 
-    /// <summary>The doubts that the files raise about a model with these features.</summary>
-    IEnumerable<string> DoubtsAbout(DataDescription? description);
+    /// <summary>The loader that has read the files.</summary>
+    DatasetLoader Loader { get; }
 
-    /// <summary>Checks the job, once, and reports to <paramref name="error"/>. Returns null if the job is refused.</summary>
-    JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error);
+    /// <summary>Checks the job, and reports to <paramref name="error"/>. The reading has no plan if the job is refused.</summary>
+    JobReading Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error);
 
-    /// <summary>Writes the job into the results folder, and shows it. Call this only after the run has claimed that folder.</summary>
-    void Save(TextWriter output);
+    /// <summary>Adds the files that the job needs beside it, and shows it. Call this only after the run has claimed its folder.</summary>
+    /// <param name="file">The path under which the job is saved; null if it is not.</param>
+    void Show(TextWriter output, string? file);
 
     /// <summary>Shows how good the model is. The advice names options of the command line, not keys of the job.</summary>
     void ShowWorth(TextWriter output, JobSpec job, JobResult result);

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Reading;
+using FlameEdge.Running;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Verbs;
 
@@ -71,6 +73,29 @@ internal sealed class JobArguments
     /// <summary>Reads the job and reports problems on standard error; null if the job was rejected.</summary>
     public JobPlan? Read(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) =>
         ReadWhole(parsed, programs, rolesHere).Plan;
+
+    /// <summary>Reads the job of a run, and reports problems on standard error.</summary>
+    /// <param name="folderOf">The folder of a job's results.</param>
+    public async Task<(JobReading Reading, StoredJob? Job)> ReadForRunAsync(
+        ParseResult parsed,
+        IReadOnlySet<string> programs,
+        IReadOnlySet<RoleName>? rolesHere,
+        Func<JobPlan, string> folderOf,
+        bool isResume,
+        CancellationToken cancellationToken
+    )
+    {
+        var error = parsed.InvocationConfiguration.Error;
+        using var loggers = Loggers.ToError(error);
+        var file = new JobFileRun(
+            (sets, encoding) => _source.Read(Path(parsed), sets, programs, rolesHere, encoding),
+            folderOf,
+            error.WriteLine
+        );
+        var read = await file.ReadAsync(Sets(parsed), Encoding(parsed), isResume, loggers.CreateLogger<RunFolder>(), cancellationToken);
+        Reports.Write(error, read.Reading.Found);
+        return read;
+    }
 
     /// <summary>Reads the job, reports problems on standard error, and returns the full result.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)

@@ -44,9 +44,14 @@ internal static class RunVerb
                 var programs = parts.Roles.Names;
                 var roles = ChosenWorkers.RolesOf(workers);
                 var streams = parsed.InvocationConfiguration;
-                var (made, loader) = maker?.Make(parsed, arguments, parsed.GetValue(options.Folder), cancellationToken) ?? default;
-                made = parsed.GetValue(options.Resume) ? made?.ForResume() : made;
-                if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
+                var folder = parsed.GetValue(options.Folder);
+                var isResume = parsed.GetValue(options.Resume);
+                var made = maker is null ? null : await maker.MakeAsync(parsed, arguments, folder, isResume, cancellationToken);
+                string FolderOf(JobPlan job) => made?.Folder ?? folder ?? Path.Combine("out", job.Job.Name.Value);
+                var (reading, stored) = made is null
+                    ? await arguments.ReadForRunAsync(parsed, programs, roles, FolderOf, isResume, cancellationToken)
+                    : (made.Read(programs, roles, streams.Error), made.Stored);
+                if (reading.Plan is not { } plan)
                 {
                     return ExitCode.BadJob;
                 }
@@ -63,16 +68,16 @@ internal static class RunVerb
                     HasBroker = broker.IsGiven(parsed),
                     Port = isTool ? parsed.GetValue(options.Port) : 0,
                     Workers = workers,
-                    Out = made?.Folder ?? parsed.GetValue(options.Folder) ?? Path.Combine("out", plan.Job.Name.Value),
-                    IsResume = parsed.GetValue(options.Resume),
+                    Out = FolderOf(plan),
+                    IsResume = isResume,
                     IsSimulated = isTool && parsed.GetValue(options.Simulate),
                     Replay = parsed.GetValue(options.Replay),
                     Trainers = [.. (parsed.GetValue(options.Trainer) ?? []).Select(TrainerCommand.Parse)],
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
-                    Doubts = made is null || plan.Job.Rounds.Count == 0 ? null : made.DoubtsAbout,
+                    Job = stored,
                     NeedsTwoClasses = made is not null && plan.Job.Rounds.Count > 0,
-                    Loader = loader,
+                    Loader = made?.Loader,
                     Time = parts.Time,
                 };
 
@@ -116,7 +121,8 @@ internal static class RunVerb
         var progressOutput = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
         var show = parts.Tool?.Live(progressOutput, streams.Error, request, plan) ?? (work => work(new LineProgress(progressOutput, plan)));
-        var results = await new JobRun(request, plan, parts, loggers, progressOutput).RunAsync(SaveAndShow, cancellationToken);
+        request = request with { JobSaved = file => made?.Show(progressOutput, file) };
+        var results = await new JobRun(request, plan, parts, loggers, progressOutput).RunAsync(show, cancellationToken);
         if (results.Results.Count > 0)
         {
             Write(results, request, plan, made, parts, streams.Output);
@@ -133,13 +139,6 @@ internal static class RunVerb
         }
 
         return ExitCode.Ok;
-
-        // The job is saved only after the run has claimed its folder. A refused run must not replace the job of an unfinished one.
-        Task SaveAndShow(Func<IJobObserver, Task> work)
-        {
-            made?.Save(progressOutput);
-            return show(work);
-        }
     }
 
     private static void WriteSites(RunResults results, RunRequest request, JobPlan plan, HostParts parts, TextWriter output)

@@ -19,6 +19,13 @@ internal sealed class CodeRows(string name, Func<CancellationToken, IAsyncEnumer
     /// <summary>The enums of that type that the program does not mention. A job that names the dataset learns from them.</summary>
     public IReadOnlyList<string> Enums { get; init; } = [];
 
+    /// <summary>The rows of each path, if these are merged from several; else empty.</summary>
+    public IReadOnlyList<CodeRows> Parts { get; private init; } = [];
+
+    /// <summary>The rows of a dataset with several paths. Each part is still read once, and stays a table of its own.</summary>
+    public static CodeRows Merged(IReadOnlyList<CodeRows> parts) =>
+        parts is [var only] ? only : new(parts[0].Name, parts[0].ReadAsync) { Parts = parts };
+
     /// <summary>Starts one reading of all rows.</summary>
     public IAsyncEnumerable<IReadOnlyDictionary<string, object?>> ReadAsync(CancellationToken cancellationToken) => read(cancellationToken);
 }

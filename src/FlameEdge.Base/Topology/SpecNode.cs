@@ -16,6 +16,16 @@ internal abstract class SpecNode(SpecPosition position)
 
     /// <summary>A short description of the node, for messages.</summary>
     public abstract string Kind { get; }
+
+    /// <summary>An equal node that shares no value with this one. The job reader changes values in place.</summary>
+    public SpecNode Copy() =>
+        this switch
+        {
+            SpecMapping mapping => new SpecMapping(Position, mapping.Entries.Select(static one => one with { Value = one.Value.Copy() })),
+            SpecSequence list => new SpecSequence(Position, [.. list.Items.Select(static item => item.Copy())]),
+            SpecScalar scalar => new SpecScalar(Position, scalar.Text, scalar.IsQuoted, scalar.IsNull),
+            _ => this,
+        };
 }
 
 /// <summary>A text, number, truth value or null, kept as it was written.</summary>
@@ -26,6 +36,12 @@ internal sealed class SpecScalar(SpecPosition position, string text, bool isQuot
     /// <c>True</c> to the form that all versions read.
     /// </summary>
     public string Text { get; internal set; } = text;
+
+    /// <summary>The text before a reader has changed it.</summary>
+    public string Written { get; } = text;
+
+    /// <summary>The full path that a reader has found this text to name; null if it is no path.</summary>
+    internal string? FullPath { get; set; }
 
     /// <summary>True if the value was quoted, so it is always a text.</summary>
     public bool IsQuoted { get; } = isQuoted;

@@ -66,13 +66,16 @@ internal sealed class DryRun
     /// <summary>The workers whose datasets have faults, if the others are enough for a round.</summary>
     public IReadOnlyList<(WorkerId Worker, JobFault Fault)> Absences => _absences;
 
+    /// <summary>The description of the data, once they are read; null if none can be read here.</summary>
+    public DataDescription? Description => _runner.Data.Description;
+
     private JobSpec Job => _setup.Plan.Job;
 
     /// <summary>Takes only the steps that read the data, and returns their description; null if no data can be read here.</summary>
     public DataDescription? Describe(CancellationToken cancellationToken)
     {
         Wait(AgreeAsync, cancellationToken);
-        return _runner.Data.Description;
+        return Description;
     }
 
     /// <summary>Takes all steps.</summary>

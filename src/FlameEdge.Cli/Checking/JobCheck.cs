@@ -3,6 +3,7 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -30,6 +31,9 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
     /// <inheritdoc cref="Hosting.JobSetup.NeedsTwoClasses"/>
     public bool NeedsTwoClasses { get; init; }
 
+    /// <summary>The description of the data after <see cref="Run"/>; null if none can be read here.</summary>
+    public DataDescription? Description { get; private set; }
+
     /// <summary>Runs all checks, and returns the exit code that a run would end with.</summary>
     public int Run(JobPlan plan, WorkProgress progress, CancellationToken cancellationToken)
     {
@@ -38,6 +42,7 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
             progress.Report("checking", share)
         );
         run.Run(program => Roles?.IsOwn(program) == true, cancellationToken);
+        Description = run.Description;
         NoteUnchecked(plan.Job, remote);
         foreach (var (worker, fault) in run.Absences)
         {

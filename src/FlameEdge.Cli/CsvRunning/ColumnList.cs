@@ -1,7 +1,7 @@
-using FlameEdge.Planning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
+using FlameEdge.Planning.Profiling;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -27,16 +27,16 @@ internal static class ColumnList
     ];
 
     /// <summary>Writes a line for each column, and returns the error text that suggests a label.</summary>
-    public static string Write(TextWriter output, FileSurvey survey)
+    public static string Write(TextWriter output, DataProfile survey)
     {
         // If several columns are equally likely, the last is preferred, because most files end with the label.
         ColumnValues[] likely = [.. survey.Columns.Reverse().OrderByDescending(Rank)];
         ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MaxShown))];
         var width = shown.Max(column => PlainText.Short(column.Name).Length);
-        output.WriteLine($"The columns of {(survey.Paths is [var only] ? Path.GetFileName(only) : $"{survey.Paths.Count} files")}:");
+        output.WriteLine($"The columns of {(survey.Tables is [var only] ? Path.GetFileName(only.Path) : $"{survey.Tables.Count} files")}:");
         foreach (var column in shown)
         {
-            var files = column.Files < survey.Paths.Count ? $" (in {column.Files} of the files)" : string.Empty;
+            var files = column.Files < survey.Tables.Count ? $" (in {column.Files} of the files)" : string.Empty;
             output.WriteLine($"  {PlainText.Short(column.Name).PadRight(width)}   {Content(column)}{files}");
         }
 
@@ -55,18 +55,18 @@ internal static class ColumnList
 
     private static (bool IsPossible, int Files, bool HasLabelName, bool HasClasses) Rank(ColumnValues column) =>
         (
-            LabelChoice.HoldsClasses(column) || (column.IsMeasured && column.WhyNoFeature is null),
+            column.HoldsClasses || (column.IsMeasured && column.WhyNoFeature is null),
             column.Files,
             s_labelWords.Any(word => column.Name.Contains(word, StringComparison.OrdinalIgnoreCase)),
-            LabelChoice.HoldsClasses(column)
+            column.HoldsClasses
         );
 
     private static string Content(ColumnValues column) =>
         column switch
         {
             { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Identifier or ColumnUse.Empty } => column.WhyNoFeature,
-            { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
+            { IsMeasured: true } => $"numbers {column.RangeText}",
             { Texts.Count: 1 } => $"always {PlainText.Short(column.Texts.First())}",
-            _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",
+            _ => column.HoldsClasses ? column.ClassesText : "many different texts",
         };
 }

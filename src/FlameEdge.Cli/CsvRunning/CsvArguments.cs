@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
@@ -7,9 +8,11 @@ using FlameEdge.Cli.CsvRunning.Sites;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Loading;
+using FlameEdge.Planning;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -117,10 +120,11 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
     }
 
     /// <inheritdoc/>
-    public (IMadeJob? Job, DatasetLoader? Loader) Make(
+    public async Task<IMadeJob?> MakeAsync(
         ParseResult parsed,
         JobArguments job,
         string? folder,
+        bool isResume,
         CancellationToken cancellationToken
     )
     {
@@ -131,10 +135,16 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
         {
             TableFolders.Refuse(paths[0]);
             RequireJobAlone(parsed, paths);
-            return default;
+            return null;
         }
 
-        var settings = new GivenSettings(source, job.Sets(parsed), job.Encoding(parsed));
+        var problems = new SpecProblems();
+        var settings = new JobSettings(source.Overrides(job.Sets(parsed), problems), kinds, job.Encoding(parsed));
+        if (!problems.IsEmpty)
+        {
+            throw JobSettings.Refusal(problems);
+        }
+
         if (parsed.GetValue(_canoe))
         {
             CanoeRefusals.OfOptions(parsed, settings);
@@ -146,7 +156,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
             LearnsAllFolders = parsed.GetValue(_allFolders),
             Ahead = AheadOf(parsed),
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
-            Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
+            Model = parsed.GetValue(_model) is { } network ? ModelOf(network) : null,
             Mean = parsed.GetValue(_mean)?.Split(',', StringSplitOptions.TrimEntries) ?? [],
             Deviation = parsed.GetValue(_deviation)?.Split(',', StringSplitOptions.TrimEntries) ?? [],
         };
@@ -157,47 +167,22 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
 
         using var progress = new WorkProgress(parsed.InvocationConfiguration.Error, time);
         var error = progress.Beside(parsed.InvocationConfiguration.Error);
-        return (WithFormerJobs(format, request with { Progress = progress }, settings, folder, error, cancellationToken), request.Loader);
+        using var loggers = Loggers.ToError(error);
+        var maker = MakerOf(format, request with { Progress = progress }, settings, error, cancellationToken);
+        return await new DataJob(maker, settings, loggers.CreateLogger<RunFolder>()).MakeAsync(folder, isResume, cancellationToken);
     }
 
-    private MadeJob WithFormerJobs(
+    private static IDataJobMaker MakerOf(
         string? format,
         CsvRequest request,
-        GivenSettings settings,
-        string? folder,
-        TextWriter error,
-        CancellationToken cancellationToken
-    )
-    {
-        var made = Make(format, request, settings, folder, error, cancellationToken);
-        made.OfAllFolders = () =>
-            WithFormerJobs(format, request with { LearnsAllFolders = true }, settings, folder, TextWriter.Null, cancellationToken);
-        if (format is null && request.Choice is null)
-        {
-            made.WithChoice = choice =>
-                WithFormerJobs(format, request with { Choice = choice }, settings, folder, TextWriter.Null, cancellationToken);
-        }
-
-        made.BeforeSolving = () =>
-            Make(format, request with { IsBeforeSolving = true }, settings, folder, TextWriter.Null, cancellationToken);
-        made.BeforeChange = () =>
-            Make(format, request with { IsBeforeChange = true }, settings, folder, TextWriter.Null, cancellationToken);
-        made.WithInputs = inputs => Make(format, request with { Inputs = inputs }, settings, folder, TextWriter.Null, cancellationToken);
-        return made;
-    }
-
-    private MadeJob Make(
-        string? format,
-        CsvRequest request,
-        GivenSettings settings,
-        string? folder,
+        JobSettings settings,
         TextWriter error,
         CancellationToken cancellationToken
     )
     {
         if (format is not null)
         {
-            return new SampleJobMaker(format, request, settings, error).Make(kinds, folder, cancellationToken);
+            return new SampleJobMaker(format, request, settings, error);
         }
 
         if (request.Predict == "input")
@@ -208,10 +193,15 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds, TimeProv
         }
 
         var maker = new CsvJobMaker(request, settings, error);
-        return string.IsNullOrWhiteSpace(request.Label)
-            ? throw maker.ListColumns(cancellationToken)
-            : maker.Make(kinds, folder, cancellationToken);
+        return string.IsNullOrWhiteSpace(request.Label) ? throw maker.ListColumns(cancellationToken) : maker;
     }
+
+    private static GivenModel ModelOf(string path) =>
+        File.Exists(path)
+            ? GivenModel.Of(new() { Kind = "onnx", Path = Path.GetFullPath(path) })
+            : throw new ModelMismatchException(
+                $"--model {path}: the file does not exist. Name an ONNX file, or choose a built-in model with --set model.kind=KIND"
+            );
 
     // The parser takes every unknown word for a file, even a mistyped option. If there is only one word, the job reader reports it.
     private static void RefuseOptions(ArgumentResult result)

@@ -1,6 +1,7 @@
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Models.Loading;
 using FlameEdge.Planning;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -36,24 +37,28 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>True if an autoencoder learns all subfolders as usual, also those beside a folder such as <c>good</c>.</summary>
     public bool LearnsAllFolders { get; init; }
 
-    /// <summary>True to make the job as release 0.4.0 did: without the tool's network, and without <c>lastLayer</c>.</summary>
-    public bool IsBeforeSolving { get; init; }
-
-    /// <summary>True to make a forecast as release 0.4.0 did: of the value itself, and from all columns.</summary>
-    public bool IsBeforeChange { get; init; }
-
-    /// <summary>The inputs of the forecast that is resumed; null to choose them.</summary>
-    public Forecasts.ChosenInputs? Inputs { get; init; }
-
-    /// <summary>The choice of the run that is resumed; null to choose.</summary>
-    public TableChoice? Choice { get; init; }
-
-    /// <summary>The request without what its model file records; null if that records nothing.</summary>
-    public CsvRequest? Undescribed => Model?.Described is null ? null : this with { Model = Model with { Described = null } };
-
-    /// <inheritdoc cref="FlameEdge.Planning.JobOutline.Mean"/>
+    /// <inheritdoc cref="JobOutline.Mean"/>
     public IReadOnlyList<string> Mean { get; init; } = [];
 
-    /// <inheritdoc cref="FlameEdge.Planning.JobOutline.Deviation"/>
+    /// <inheritdoc cref="JobOutline.Deviation"/>
     public IReadOnlyList<string> Deviation { get; init; } = [];
+
+    /// <summary>The request to the planner, once the files are found.</summary>
+    public PlanRequest For(IReadOnlyList<string> paths, ModelSpec model, string title, string origin) =>
+        new(paths, Label?.Trim() ?? string.Empty, Model?.Spec ?? model)
+        {
+            Title = title,
+            Origin = origin,
+            Remedies = CommandRemedies.Instance,
+            Loader = Loader,
+            Predict = Predict,
+            Ignore = Ignore,
+            Window = Window,
+            Ahead = Ahead,
+            ModelFile = Model,
+            Mean = Mean,
+            Deviation = Deviation,
+            IsCanoe = IsCanoe,
+            Progress = share => Progress?.Report("reading", share),
+        };
 }

@@ -25,11 +25,9 @@ internal sealed class ExportTables(CsvRequest request, CsvSpec csv, TextWriter n
     };
 
     /// <summary>The files to learn from: plain ones as they are, and a table for each device of an export.</summary>
-    /// <param name="folder">The folder of the results; null for the default.</param>
-    public IReadOnlyList<string> Save(IReadOnlyList<string> paths, string? folder, CancellationToken cancellationToken)
+    /// <param name="folder">The folder of the results.</param>
+    public IReadOnlyList<string> Save(IReadOnlyList<string> paths, string folder, CancellationToken cancellationToken)
     {
-        folder ??= Path.Combine("out", SafeName.From($"{request.JobWord} {_options.Label}") ?? "job");
-
         // A run in that folder may be reading its tables.
         FolderLock.RequireFree(Path.GetFullPath(Path.Combine(folder, "state")));
         var tables = Path.Combine(folder, "export-tables");

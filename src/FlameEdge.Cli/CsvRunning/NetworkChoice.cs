@@ -1,12 +1,11 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>Decides whether pictures are learned on the tool's pretrained network. <see cref="PictureModel"/> has the other ways.</summary>
-internal sealed class NetworkChoice(OwnNetwork network, GivenSettings settings, KindCatalog kinds)
+internal sealed class NetworkChoice(OwnNetwork network, JobSettings settings)
 {
     /// <summary>From this many pictures on, the network tells classes apart better than the texture (docs/reports/models.md).</summary>
     public const int ClassesFrom = 100;
@@ -70,7 +69,7 @@ internal sealed class NetworkChoice(OwnNetwork network, GivenSettings settings, 
 
     private string? ReasonAgainst(JobOutline pretrained) =>
         settings.Keys.FirstOrDefault(IsOfOthers) is { } key ? $"--set {key} is a setting of another model"
-        : settings.TryRead(pretrained, kinds) is null ? "its last layer cannot be solved with these settings"
+        : settings.TryRead(pretrained) is null ? "its last layer cannot be solved with these settings"
         : network.Lack is { } lack ? $"{lack}. Install the tool again"
         : null;
 

@@ -2,7 +2,6 @@ using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;
 

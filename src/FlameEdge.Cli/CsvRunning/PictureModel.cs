@@ -1,5 +1,4 @@
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
@@ -20,7 +19,7 @@ internal static class PictureModel
 
     /// <summary>The job of an autoencoder. The built-in one takes the texture, because it does not learn thousands of pixels.</summary>
     /// <param name="decisions">Gets a line about the choice.</param>
-    public static JobOutline ChooseAutoencoder(JobOutline job, GivenSettings settings, List<string> decisions)
+    public static JobOutline ChooseAutoencoder(JobOutline job, JobSettings settings, List<string> decisions)
     {
         if (job.Model.Kind != "mlp")
         {
@@ -38,7 +37,7 @@ internal static class PictureModel
 
     /// <summary>The job of Canoe sites. A site has too few pictures for a dense network on their pixels.</summary>
     /// <param name="decisions">Gets a line about the choice.</param>
-    public static JobOutline ChooseForSites(JobOutline job, GivenSettings settings, List<string> decisions)
+    public static JobOutline ChooseForSites(JobOutline job, JobSettings settings, List<string> decisions)
     {
         if (job.Model.Kind != "mlp" || settings.Keys.Any(static key => key.Split('.').Any(s_ofPixels.Contains)))
         {
@@ -52,7 +51,7 @@ internal static class PictureModel
     /// <summary>The job with the model that suits the pictures and the settings.</summary>
     /// <param name="job">The job with the built-in network, or with the kind that a setting names.</param>
     /// <param name="decisions">Gets a line with the reason for a network.</param>
-    public static JobOutline Choose(JobOutline job, long pictures, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    public static JobOutline Choose(JobOutline job, long pictures, JobSettings settings, List<string> decisions)
     {
         // The loss of trees on a few hundred pictures rises while their accuracy still grows, so they do not stop early.
         var trees = job with
@@ -74,7 +73,7 @@ internal static class PictureModel
 
         var reason =
             settings.Keys.FirstOrDefault(IsOfNetworks) is { } key ? $"--set {key} is a setting of networks"
-            : settings.TryRead(trees, kinds) is null ? "trees cannot take these settings"
+            : settings.TryRead(trees) is null ? "trees cannot take these settings"
             : pictures >= NetworkFrom ? $"there are {pictures} pictures. For sites with unlike classes, add --set model.kind=trees"
             : null;
         if (reason is null)

@@ -4,18 +4,29 @@ using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Planning;
+using FlameEdge.Planning.Rules;
 using FlameEdge.Running;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>Makes the job for npz files, and for folders that have a subfolder of pictures or recordings for each class.</summary>
 /// <param name="format">One of <see cref="SampleFormats"/>.</param>
 /// <param name="error">Gets a line for each path that is left out.</param>
-internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSettings settings, TextWriter error)
+internal sealed class SampleJobMaker(string format, CsvRequest request, JobSettings settings, TextWriter error) : IDataJobMaker
 {
     // So many entries of a folder decide its format.
     private const int SurveyedEntries = 1000;
+
+    /// <inheritdoc/>
+    public string Title { get; } =
+        format switch
+        {
+            SampleFormats.Sound => $"{request.JobWord}-recordings",
+            SampleFormats.Pictures => $"{request.JobWord}-pictures",
+            _ => $"{request.JobWord}-arrays",
+        };
 
     /// <summary>The format of the data that a word of the command line names; null for tables and jobs.</summary>
     /// <param name="hasLabel">True if the command names a column. A folder is then one of tables.</param>
@@ -34,110 +45,130 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         }
     }
 
-    /// <summary>Makes the job.</summary>
-    /// <exception cref="FlameEdgeException">No job can be made from the paths or the options.</exception>
-    public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
+    /// <inheritdoc/>
+    public PlanRequest Find(string folder, CancellationToken cancellationToken)
     {
         RefuseOptionsOfTables();
-        var former = JobOf(Paths());
-        List<string> decisions = [];
-        List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:"];
-        var job = request.IsCanoe ? CanoeJobMaker.WithSites(former) : former;
-        var sites = format == SampleFormats.Arrays ? null : SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput);
-        if (sites is not null)
-        {
-            job = job with { Paths = sites.Paths };
-            if (Path.GetRelativePath(former.Paths[0], job.Paths[0]) is not "." and var below)
-            {
-                decisions.Add($"All sites have only the folder {below}, so the folders in it are the classes.");
-                marks.Add(DeviceFiles.Of(job.Paths) is { Devices: [_, _, ..] } files ? files.Devices[0] : $"{former.Paths[0]}");
-            }
-
-            job = format == SampleFormats.Pictures ? WithPictures(job, sites, kinds, decisions) : job;
-        }
-
-        job = PretrainedNetwork.Fit(job, request, settings, kinds, decisions);
-        var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
-        if (request.IsCanoe)
-        {
-            return new CanoeJobMaker(request, settings, kinds).OfSamples(job, decisions, newData, folder, cancellationToken);
-        }
-
-        var made = new MadeJob(settings.TreeOf(job), kinds, folder, decisions)
-        {
-            NewData = newData,
-            Marks = marks,
-            Undescribed = request.Undescribed is { } plain
-                ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
-                : null,
-            Former = new(settings.TreeOf(former with { HasLongRounds = job.HasLongRounds }), kinds, folder, []) { NewData = newData },
-        };
-        return job.PredictsInput && sites is not null ? OfGoodParts(job, sites, made, kinds, [.. decisions]) : made;
-    }
-
-    // Releases up to 3bb77835 made the job 'whole', which learns the pixels of all folders.
-    private MadeJob OfGoodParts(JobOutline job, SiteFolders sites, MadeJob whole, KindCatalog kinds, List<string> decisions)
-    {
-        List<PartFolders> parts = [.. sites.Folders.Select(site => new PartFolders(site, request.LearnsAllFolders))];
-        decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
-        job = job with { Paths = [.. parts.Select(static site => site.Learned)] };
-        if (format == SampleFormats.Pictures)
-        {
-            var pictures = SiteFolders.Of(job.Paths, format, hasClasses: false)?.FileCount ?? 0;
-            job = OnNetwork(job, pictures, kinds, decisions) ?? PictureModel.ChooseAutoencoder(job, settings, decisions);
-        }
-
-        var devices = DeviceFiles.Of(job.Paths).Devices.Select(device => parts.Count == 1 ? $"[{device}]" : device).ToList();
-        return new(settings.TreeOf(job), kinds, whole.Folder, decisions)
-        {
-            NewData = whole.NewData,
-            Trial = new PartTrial(parts).Show,
-            Marks = [$"features: {SourceSpec.Texture}", .. devices.Where((_, site) => parts[site].IsDivided)],
-            GoodFolders = [.. devices.Where((_, site) => parts[site].HasDefects)],
-            Former = whole,
-        };
-    }
-
-    private JobOutline JobOf(string[] paths)
-    {
-        var predict = request.Predict ?? request.Model?.Predict;
-        var predictsInput = (settings.Basics(paths).Predict ?? predict) == "input";
+        var paths = Paths();
         var usualKind = format switch
         {
-            _ when predictsInput => "mlp",
+            _ when PredictsInput(paths) => "mlp",
             _ when request.IsCanoe => CanoeJobMaker.UsualKind,
             SampleFormats.Pictures => "cnn",
             SampleFormats.Sound => ModelSpec.TreesKind,
             _ => "mlp",
         };
-        var model = request.Model?.Spec ?? settings.Basics(paths, usualKind).Model;
-        var isSound = format == SampleFormats.Sound;
+        var model = settings.Basics(paths, usualKind).Model;
         int[] hidden = request.Predict == "input" ? [32, 8, 32] : [64, 32];
-        return new(paths, request.Label?.Trim() ?? string.Empty, model.Kind == "mlp" ? model with { Hidden = hidden } : model)
+        return request.For(paths, model.Kind == "mlp" ? model with { Hidden = hidden } : model, Title, "the job for these files");
+    }
+
+    /// <inheritdoc/>
+    public PlannedJob Plan(PlanRequest found, JobSettings given, CancellationToken cancellationToken)
+    {
+        List<string> decisions = [];
+        var job = request.IsCanoe ? CanoeJobMaker.WithSites(OutlineOf(found)) : OutlineOf(found);
+        var sites = format == SampleFormats.Arrays ? null : SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput);
+        if (sites is not null)
         {
-            Title =
-                isSound ? $"{request.JobWord}-recordings"
-                : format == SampleFormats.Pictures ? $"{request.JobWord}-pictures"
-                : $"{request.JobWord}-arrays",
-            Origin = "the job for these files",
+            job = job with { Paths = sites.Paths };
+            if (Path.GetRelativePath(found.Paths[0], job.Paths[0]) is not "." and var below)
+            {
+                decisions.Add($"All sites have only the folder {below}, so the folders in it are the classes.");
+            }
+
+            job = format == SampleFormats.Pictures ? WithPictures(job, sites, decisions) : job;
+        }
+
+        if (Path.GetFileName(job.Model.Path) == OwnNetwork.FileName)
+        {
+            // A copy of the tool's network also scales its pixels itself.
+            job = (job.PredictsInput ? job.WithLastLayer(LastLayers.Solved) : job) with { KeepsScale = true };
+        }
+
+        var draft = new PlanDraft(found, given, job.PredictsInput && sites is not null ? OfGoodParts(job, sites, decisions) : job);
+        draft.Decisions.AddRange(decisions.Select(static line => new Decision(line)));
+        PretrainedRule.Fit(draft, model => format == SampleFormats.Pictures && OwnNetwork.IsIn(model));
+        return request.IsCanoe ? CanoeJobMaker.OfSamples(draft, cancellationToken) : draft.Finish();
+    }
+
+    /// <inheritdoc/>
+    public MadeJob Present(PlanRequest found, PlannedJob planned, string folder) =>
+        new(planned, request, settings.Kinds)
+        {
+            Folder = folder,
+            NewData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER",
+            Trial = PartsOf(found, planned, folder) is [_, ..] parts ? new PartTrial(parts).Show : null,
+        };
+
+    // The division that the job learns by. A stored job may have learned all folders, or those of training and test alike.
+    private List<PartFolders> PartsOf(PlanRequest found, PlannedJob planned, string folder)
+    {
+        if (
+            format == SampleFormats.Arrays
+            || JobReader.Read(planned.Tree.Copy(), Path.GetFullPath(folder), [], programs: null, settings.Kinds, new SpecProblems())
+                is not { Training.Predicts: PredictionKind.Input } job
+            || SiteFolders.Of(found.Paths, format, hasClasses: false) is not { } sites
+        )
+        {
+            return [];
+        }
+
+        var learned = job.Datasets.Values.SelectMany(static one => one.Source?.Paths ?? []).ToHashSet(StringComparer.Ordinal);
+        List<PartFolders> good = [.. sites.Folders.Select(static site => new PartFolders(site, learnsAll: false))];
+        List<PartFolders> all = [.. sites.Folders.Select(static site => new PartFolders(site, learnsAll: true))];
+        var learnsGood = good.TrueForAll(site => learned.Contains(site.Learned));
+        if (all.TrueForAll(site => learned.Contains(site.Learned)) && (request.LearnsAllFolders || !learnsGood))
+        {
+            return all;
+        }
+
+        return !learnsGood ? []
+            : request.LearnsAllFolders
+                ? throw FolderRemedies.OfCommands.OtherJob(Path.GetFullPath(folder), "it began without --all-folders")
+            : good;
+    }
+
+    private JobOutline OfGoodParts(JobOutline job, SiteFolders sites, List<string> decisions)
+    {
+        List<PartFolders> parts = [.. sites.Folders.Select(site => new PartFolders(site, request.LearnsAllFolders))];
+        decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
+        job = job with { Paths = [.. parts.Select(static site => site.Learned)] };
+        if (format != SampleFormats.Pictures)
+        {
+            return job;
+        }
+
+        var pictures = SiteFolders.Of(job.Paths, format, hasClasses: false)?.FileCount ?? 0;
+        return OnNetwork(job, pictures, decisions) ?? PictureModel.ChooseAutoencoder(job, settings, decisions);
+    }
+
+    private bool PredictsInput(IReadOnlyList<string> paths) =>
+        (settings.Basics(paths).Predict ?? request.Predict ?? request.Model?.Predict) == "input";
+
+    private JobOutline OutlineOf(PlanRequest found) =>
+        new(found.Paths, found.Label, found.Model)
+        {
+            Title = found.Title,
+            Origin = found.Origin,
             Format = format,
-            PredictsNumbers = predict == "number",
-            PredictsInput = predictsInput,
-            WindowSamples = !isSound
-                ? null
-                : request.Window
-                    ?? request.Model?.Window?.Samples
-                    ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
+            PredictsNumbers = (request.Predict ?? request.Model?.Predict) == "number",
+            PredictsInput = PredictsInput(found.Paths),
+            WindowSamples =
+                format != SampleFormats.Sound
+                    ? null
+                    : request.Window
+                        ?? request.Model?.Window?.Samples
+                        ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
             WindowFeatures = request.Model?.Window?.Features ?? [],
-            HasRawWindows = request.Model is { Window: null or { IsRaw: true } } || model.Kind == "cnn",
-            IsDeep = !model.IsTrees,
-            EarlyStop = JobOutline.EarlyStopOf(model),
+            HasRawWindows = request.Model is { Window: null or { IsRaw: true } } || found.Model.Kind == "cnn",
+            IsDeep = !found.Model.IsTrees,
+            EarlyStop = JobOutline.EarlyStopOf(found.Model),
             Mean = request.Mean,
             Deviation = request.Deviation,
         };
-    }
 
-    private JobOutline WithPictures(JobOutline job, SiteFolders sites, KindCatalog kinds, List<string> decisions)
+    private JobOutline WithPictures(JobOutline job, SiteFolders sites, List<string> decisions)
     {
         if ((request.Model?.Described?.Description.Bits ?? PictureDepth.Of(DataFolder.Everywhere, sites.Folders)) is { } bits)
         {
@@ -147,11 +178,11 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
         return job.PredictsInput ? job
             : request.IsCanoe ? PictureModel.ChooseForSites(job, settings, decisions)
-            : OnNetwork(job, sites.FileCount, kinds, decisions) ?? PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
+            : OnNetwork(job, sites.FileCount, decisions) ?? PictureModel.Choose(job, sites.FileCount, settings, decisions);
     }
 
-    private JobOutline? OnNetwork(JobOutline job, long pictures, KindCatalog kinds, List<string> decisions) =>
-        request.IsBeforeSolving ? null : new NetworkChoice(OwnNetwork.OfTool, settings, kinds).Choose(job, pictures, decisions);
+    private JobOutline? OnNetwork(JobOutline job, long pictures, List<string> decisions) =>
+        new NetworkChoice(OwnNetwork.OfTool, settings).Choose(job, pictures, decisions);
 
     // An ending that is not read counts too, so that the error says how to convert the files.
     private static string? FormatOfFile(string path) => SampleFormats.OfFile(path) ?? SampleFormats.OfUnread(path)?.Format;

@@ -8,7 +8,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
@@ -47,7 +46,8 @@ internal static partial class UsableFiles
     }
 
     /// <summary>Rewrites a reader's message to suggest <c>--set</c> instead of a key, because the job file does not exist yet.</summary>
-    public static string ForCommandLine(string message) => CsvKey().Replace(message, $"--set \"datasets.{JobOutline.Dataset}.csv=${{value}}\"");
+    public static string ForCommandLine(string message) =>
+        CsvKey().Replace(message, $"--set \"datasets.{JobOutline.Dataset}.csv=${{value}}\"");
 
     private static Header HeaderOf(string path, string? label, CsvSpec csv)
     {

@@ -2,9 +2,13 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Reading;
+using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
+using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Output;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Checks;
@@ -18,39 +22,89 @@ internal static class JobValidateVerb
 {
     public static Command Create(HostParts parts, JobSource jobs)
     {
-        var verb = new Command("validate", "Check a job, its data and its model without running it.");
+        var verb = new Command(
+            "validate",
+            "Check a job, its data and its model without running it. For data files, show the job that run makes."
+        );
         var arguments = new JobArguments(verb, jobs, "table", "json").WithEncoding();
+        var files = new CsvArguments(jobs, parts.Roles.Kinds, parts.Time);
+        files.AddTo(verb, arguments);
         verb.SetAction(
-            (parsed, cancellationToken) =>
+            async (parsed, cancellationToken) =>
             {
-                var reading = arguments.ReadWhole(parsed, parts.Roles.Names);
-                if (reading.Plan is not { } plan)
+                // A planned job may need files beside it, such as the tables of an export.
+                var folder = Path.Combine(Path.GetTempPath(), $"flameedge-{Guid.NewGuid():N}");
+                try
                 {
-                    return Task.FromResult(ExitCode.BadJob);
-                }
-
-                var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines) { Roles = parts.Roles };
-                using var progress = new WorkProgress(parsed.InvocationConfiguration.Error, parts.Time);
-                var code = check.Run(plan, progress, cancellationToken);
-                progress.Dispose();
-                Reports.Write(parsed.InvocationConfiguration.Error, check.Found);
-                if (code == ExitCode.Ok)
-                {
-                    ExportWarning.Write(plan.Job, parsed.InvocationConfiguration.Error);
-                    LineWarnings.Write(plan, isForFleet: false, parsed.InvocationConfiguration.Error);
-                    (arguments.Format(parsed) == "json" ? (Action<TextWriter, JobPlan>)WriteJson : WriteTable)(
-                        parsed.InvocationConfiguration.Output,
-                        plan
+                    return Validate(
+                        parsed,
+                        arguments,
+                        await files.MakeAsync(parsed, arguments, folder, isResume: false, cancellationToken),
+                        parts,
+                        cancellationToken
                     );
                 }
-
-                return Task.FromResult(code);
+                finally
+                {
+                    if (Directory.Exists(folder))
+                    {
+                        BusyFile.DeleteFolder(folder);
+                    }
+                }
             }
         );
         return verb;
     }
 
-    private static void WriteJson(TextWriter output, JobPlan plan)
+    private static int Validate(
+        ParseResult parsed,
+        JobArguments arguments,
+        IMadeJob? made,
+        HostParts parts,
+        CancellationToken cancellationToken
+    )
+    {
+        var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+        var reading = made?.Read(parts.Roles.Names, rolesHere: null, error) ?? arguments.ReadWhole(parsed, parts.Roles.Names);
+        if (reading.Plan is not { } plan)
+        {
+            return ExitCode.BadJob;
+        }
+
+        var isJson = arguments.Format(parsed) == "json";
+        made?.Show(isJson ? error : output, file: null);
+        var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines)
+        {
+            Roles = parts.Roles,
+            Loader = made?.Loader,
+            NeedsTwoClasses = made is not null && plan.Job.Rounds.Count > 0,
+        };
+        using var progress = new WorkProgress(error, parts.Time);
+        var code = check.Run(plan, progress, cancellationToken);
+        progress.Dispose();
+        Reports.Write(error, check.Found);
+        if (code != ExitCode.Ok)
+        {
+            return code;
+        }
+
+        string[] doubts = [.. made?.Stored.DoubtsAbout(check.Description) ?? []];
+        Array.ForEach(doubts, doubt => error.WriteLine($"warning: {doubt}"));
+        ExportWarning.Write(plan.Job, error);
+        LineWarnings.Write(plan, isForFleet: false, error);
+        if (isJson)
+        {
+            WriteJson(output, plan, made is null ? null : check.Description, doubts);
+        }
+        else
+        {
+            WriteTable(output, plan);
+        }
+
+        return code;
+    }
+
+    private static void WriteJson(TextWriter output, JobPlan plan, DataDescription? planned, string[] doubts)
     {
         using var text = new JsonText(output);
         text.Json.WriteStartObject();
@@ -58,7 +112,25 @@ internal static class JobValidateVerb
         text.Json.WriteBoolean("valid", true);
         PlanJson.WriteCounts(text.Json, plan);
         text.Json.WriteNumber("longestTopicBytes", LongestTopic(plan));
+        if (planned is not null)
+        {
+            WriteList("classes", planned.Classes);
+            WriteList("evaluation", plan.Job.Evaluation is { } id ? plan.Job.Datasets[id].Source?.Paths ?? [] : []);
+            WriteList("warnings", doubts);
+        }
+
         text.Json.WriteEndObject();
+
+        void WriteList(string name, IEnumerable<string> items)
+        {
+            text.Json.WriteStartArray(name);
+            foreach (var item in items)
+            {
+                text.Json.WriteStringValue(item);
+            }
+
+            text.Json.WriteEndArray();
+        }
     }
 
     private static void WriteTable(TextWriter output, JobPlan plan)

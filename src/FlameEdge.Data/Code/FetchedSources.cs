@@ -22,7 +22,7 @@ internal sealed class FetchedSources(string? folder, TimeProvider time) : IDispo
     /// <summary>Reads the dataset's source unless this run has its rows, and the sources whose scale it shares.</summary>
     public async Task FetchAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
-        foreach (var source in dataset.Standardize.Pool.Prepend(dataset.Source).OfType<SourceSpec>().Where(IsOfCode))
+        foreach (var source in dataset.Standardize.Pool.Prepend(dataset.Source).OfType<SourceSpec>().Where(IsOfCode).SelectMany(PartsOf))
         {
             var key = KeyOf(source)!; // Each source of code has a key.
             using var held = await _turn.EnterAsync(cancellationToken);
@@ -53,6 +53,9 @@ internal sealed class FetchedSources(string? folder, TimeProvider time) : IDispo
             rows.Dispose();
         }
     }
+
+    private static IEnumerable<SourceSpec> PartsOf(SourceSpec source) =>
+        source.Code is { Parts: [_, ..] parts } ? parts.Select(part => source with { Code = part }) : [source];
 
     private static object? KeyOf(SourceSpec source) => (object?)source.Code ?? source.Own?.Create as Func<CancellationToken, Task<Dataset>>;
 

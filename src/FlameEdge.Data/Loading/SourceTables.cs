@@ -105,7 +105,8 @@ internal sealed class SourceTables(SharedCache cache, FetchedSources fetched)
 
     private Data.Csv.CsvTable ReadCode(SourceSpec source, string name, Data.Csv.CsvColumns columns, CsvSpec spec)
     {
-        var rows = fetched.Of<CopiedRows>(source);
+        var part = source.Code?.Parts.FirstOrDefault(one => one.Name == name);
+        var rows = fetched.Of<CopiedRows>(part is null ? source : source with { Code = part });
         return Cached(
             $"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} code|{name}",
             name,

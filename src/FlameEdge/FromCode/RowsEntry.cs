@@ -57,8 +57,8 @@ internal sealed class RowsEntry(RowsOptions options, IReadOnlyList<string> leftO
     {
         SourceSpec Bind(SourceSpec source)
         {
-            var rows = rowsOf(Path.GetFileName(source.Paths[0]));
-            return source with { Paths = [rows.Name], Code = rows };
+            CodeRows[] parts = [.. source.Paths.Select(path => rowsOf(Path.GetFileName(path)))];
+            return source with { Paths = [.. parts.Select(static part => part.Name)], Code = CodeRows.Merged(parts) };
         }
 
         return dataset with

@@ -1,7 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Planning;
-using FlameEdge.Running;
+using FlameEdge.Planning.Programs;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 using FlameEdge.Writing;
 
 namespace FlameEdge.FromCode;
@@ -20,16 +21,19 @@ internal static class RowsJob
     {
         var entry = RowsEntry.Of<T>(options, label);
         var rows = trainers.ToDictionary(static one => one.Key, one => entry.RowsOf(one.Key, _ => one.Value), StringComparer.Ordinal);
-        var plan = new JobOutline([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
+        var outline = new JobOutline([.. trainers.Keys.Select(Path.GetFullPath)], label, options.Model)
         {
             Origin = "the job of FromRows",
             PredictsNumbers = options.PredictsNumbers,
-            ChangeEntry = keys => entry.AddTo(keys, SpecJson.Escaped),
         };
-        var open = OpenJob.Of(plan) with { ChoosesCategories = !options.Settings.ContainsKey("categories") };
-        return open.Job with
-        {
-            Datasets = open.Made.Datasets.ToDictionary(static one => one.Key, one => RowsEntry.Bound(one.Value, name => rows[name])),
-        };
+        var keys = new SpecMapping(new(outline.Origin), []);
+        entry.AddTo(keys, SpecJson.Escaped);
+        var values = keys.Entries.Select(static one => new SpecOverride(Setting.OfDataset(one.Key.Text).Key, one.Value));
+        return ProgramJob.Of(outline, values, encoding: null, job =>
+            job with
+            {
+                Datasets = job.Datasets.ToDictionary(static one => one.Key, one => RowsEntry.Bound(one.Value, name => rows[name])),
+            }
+        );
     }
 }

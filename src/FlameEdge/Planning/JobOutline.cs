@@ -1,5 +1,5 @@
+using System.Collections.Frozen;
 using System.Globalization;
-using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Writing;
@@ -15,14 +15,13 @@ internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, Mod
     /// <summary>The name of the job's only entry under <c>datasets</c>.</summary>
     public const string Dataset = "files";
 
-    /// <summary>The default number of rounds for a network.</summary>
-    public const int NetworkRounds = 20;
-
     /// <summary>Adam's learning rate for a network of many layers.</summary>
     public const string DeepLearningRate = "0.002";
 
     // The last rounds of trees, which also learn from the held-out rows. The model gets as many trees more.
     private const int LastRounds = 50;
+
+    private const int NetworkRounds = 20;
 
     // With one step a round, a network needs many rounds, and its score rises unevenly.
     private const int SteppedRounds = 200;
@@ -39,9 +38,6 @@ internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, Mod
 
     /// <summary>The name of this job in messages.</summary>
     public string Origin { get; init; } = "the job of FromCsv";
-
-    /// <summary>The number of rounds for a network. Trees determine their own number of rounds.</summary>
-    public int Rounds { get; init; } = NetworkRounds;
 
     /// <summary>The rounds without a gain after which the run ends; null to run all rounds.</summary>
     public int? EarlyStop { get; init; }
@@ -127,8 +123,11 @@ internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, Mod
     /// <summary>The settings of a Canoe job, which has a site for each file; null for a federated job.</summary>
     public SiteOutline? Sites { get; init; }
 
-    /// <summary>Sets further keys of the entry under <c>datasets</c>; null for none.</summary>
-    public Action<SpecMapping>? ChangeEntry { get; init; }
+    /// <summary>The files that are scored whole, and not learned from; empty to score the last rows of each.</summary>
+    public IReadOnlySet<string> HeldOutFiles { get; init; } = FrozenSet<string>.Empty;
+
+    /// <summary>All columns of numbers to learn from; empty to let the reader find them.</summary>
+    public IReadOnlyList<string> Features { get; init; } = [];
 
     private SpecPosition Position => new(Origin);
 
@@ -141,21 +140,18 @@ internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, Mod
     /// <summary>The rounds without a gain that end a run. A round adds one small tree, but trains a network on all rows twice.</summary>
     public static int EarlyStopOf(ModelSpec model) => model.IsTrees ? 20 : 5;
 
-    /// <summary>The job, ready to run.</summary>
-    /// <exception cref="TopologyException">The job is invalid. The message has one line for each problem.</exception>
-    public JobSpec Read(string? encoding = null)
-    {
-        var problems = new SpecProblems();
-        return JobReader.Read(Tree(), Directory.GetCurrentDirectory(), [], null, new KindCatalog(), problems, encoding: encoding)
-            ?? throw new TopologyException(string.Join('\n', problems.All));
-    }
+    /// <summary>The job with one of <see cref="LastLayers"/>. No other layer learns.</summary>
+    public JobOutline WithLastLayer(string kind) =>
+        this with
+        {
+            Model = Model with { LastLayer = kind, TrainLast = kind == LastLayers.Scaled ? 1 : null },
+        };
 
-    /// <summary>The job's text as a new tree.</summary>
+    /// <summary>The job's text as a new tree. <see cref="JobSettings"/> adds the settings, the held-out files and the features.</summary>
     public SpecMapping Tree()
     {
         var files = DeviceFiles.Of(Paths);
         var entry = Entry(files);
-        ChangeEntry?.Invoke(entry);
         var learningRate =
             Model.LastLayer == LastLayers.Scaled ? ScaledLearningRate
             : Model.NewLastLayer == true ? LastLayerLearningRate
@@ -194,7 +190,7 @@ internal sealed record JobOutline(IReadOnlyList<string> Paths, string Label, Mod
         Model.IsOnlyScored ? Map(("count", Number(0)))
         : Model.IsSolved || (Model.IsTrees && EarlyStop is null) ? null
         : Map(
-            ("count", Model.IsTrees ? null : Number(TakesSingleSteps ? SteppedRounds : Rounds)),
+            ("count", Model.IsTrees ? null : Number(TakesSingleSteps ? SteppedRounds : NetworkRounds)),
             (EarlyStopKey.Name, Number(TakesSingleSteps ? SteppedEarlyStop : EarlyStop)),
             ("withHeldOut", HasLastRounds ? Number(LastRounds) : null),
             ("deadline", HasLongRounds || Model.Kind == "onnx" ? Text("1h") : null)

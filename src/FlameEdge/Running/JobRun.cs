@@ -60,8 +60,21 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             Former = FormerResults.In(folder.Path, request, plan.Job),
             Files = loops.WritesFirstWeights ? [RunLoops.StartFile] : [],
         };
+
+        // A replay may find that only the saved job gives the recorded models, so it replaces that job last.
+        var savesFirst = request is { Replay: null } or { Job.File: null };
+        if (savesFirst)
+        {
+            SavedJob.Save(request, output);
+        }
+
         await show(progress => RunWorkersAsync(folder, fleet, memory, loops, results, progress, cancellationToken));
         results.DeleteFormer();
+        if (!savesFirst)
+        {
+            SavedJob.Save(request, output);
+        }
+
         foreach (var note in results.Notes)
         {
             output.WriteLine(note);

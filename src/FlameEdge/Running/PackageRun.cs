@@ -1,10 +1,11 @@
-using FlameEdge.Planning;
 using FlameEdge.Data.Code;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
+using FlameEdge.Planning.Programs;
 using FlameEdge.Rounds;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -16,13 +17,30 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
 {
     private readonly ILoggerFactory _loggers = options.Loggers ?? NullLoggerFactory.Instance;
 
-    public async Task<FlameEdgeResult> RunAsync(JobPlan plan, CancellationToken cancellationToken)
+    /// <summary>Runs a job file.</summary>
+    public async Task<FlameEdgeResult> RunAsync(string path, CancellationToken cancellationToken)
+    {
+        var logger = _loggers.CreateLogger("FlameEdge.Job");
+        var file = new JobFileRun(
+            (settings, encoding) => options.Read(path, settings, encoding),
+            _ => options.Folder,
+            line => LogLine(logger, line)
+        );
+        string[] overrides = [.. options.Overrides.Select(static value => $"{value.Key}={value.Value}")];
+        var (reading, job) = await file.ReadAsync(overrides, encoding: null, options.Resume, logger, cancellationToken)
+            .ConfigureAwait(false);
+        return await RunAsync(options.PlanOf(reading), job, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Runs a job.</summary>
+    /// <param name="job">What the run stores of its job file; null without one.</param>
+    public async Task<FlameEdgeResult> RunAsync(JobPlan plan, StoredJob? job, CancellationToken cancellationToken)
     {
         Check(plan);
         var folder = Path.GetFullPath(options.Folder ?? Directory.CreateTempSubdirectory("flameedge-").FullName);
         try
         {
-            return await RunAsync(plan, folder, cancellationToken).ConfigureAwait(false);
+            return await RunAsync(plan, job, folder, cancellationToken).ConfigureAwait(false);
         }
         catch when (options.Folder is null)
         {
@@ -31,15 +49,19 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         }
     }
 
-    private async Task<FlameEdgeResult> RunAsync(JobPlan plan, string folder, CancellationToken cancellationToken)
+    private async Task<FlameEdgeResult> RunAsync(JobPlan plan, StoredJob? job, string folder, CancellationToken cancellationToken)
     {
         var logger = _loggers.CreateLogger("FlameEdge.Job");
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var observer = new ProgressObserver(progress, logger, stopping);
         using var fetched = new FetchedSources(folder, options.Time);
         var loader = new DatasetLoader(fetched);
-        plan = await ChosenAsync(plan, folder, fetched, loader, logger, cancellationToken).ConfigureAwait(false);
-        var run = new JobRun(RequestOf(folder) with { Loader = loader }, plan, options.Parts, _loggers, TextWriter.Null);
+        if (await PlannedAsync(plan, folder, fetched, loader, logger, cancellationToken).ConfigureAwait(false) is { } planned)
+        {
+            (plan, job) = (Expansion.Expand(planned.Job), planned.Stored);
+        }
+
+        var run = new JobRun(RequestOf(folder) with { Loader = loader, Job = job }, plan, options.Parts, _loggers, TextWriter.Null);
         RunResults results;
         try
         {
@@ -74,8 +96,8 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         );
     }
 
-    // Programs that each run a part of the job see different rows, and could not agree on a choice.
-    private async Task<JobPlan> ChosenAsync(
+    // Programs that each run a part of the job see different rows, and could not agree on a plan.
+    private async Task<(JobSpec Job, StoredJob? Stored)?> PlannedAsync(
         JobPlan plan,
         string folder,
         FetchedSources fetched,
@@ -84,30 +106,20 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         CancellationToken cancellationToken
     )
     {
-        if (plan.Job.Origin is not OpenJob open || (options.Workers.Count > 0 && options.Workers.Count < plan.Workers.Count))
+        if (plan.Job.Origin is not ProgramJob program || (options.Workers.Count > 0 && options.Workers.Count < plan.Workers.Count))
         {
-            return plan;
+            return null;
         }
 
-        // This also creates the folder, which then takes the copies of the rows.
-        var stored = await RunFolder.ReadAsync(folder, plan, logger, cancellationToken).ConfigureAwait(false);
-        if (options.Resume && stored is not null)
+        var planning = new ProgramPlanning(program, plan.Job, options.Workers.Count > 0, loader, line => LogLine(logger, line));
+        if (options.Resume && await RunFolder.ReadAsync(folder, plan, logger, cancellationToken).ConfigureAwait(false) is { } run)
         {
-            return Expansion.Expand(open.Resumed(plan.Job, stored));
+            return planning.Resume(run, folder);
         }
 
-        var choice = await open.ChooseAsync(plan.Job, fetched, loader, cancellationToken).ConfigureAwait(false);
-        foreach (
-            var line in choice.Lines(
-                "give FromCsv 'categories: []', or FromRows the setting categories = none",
-                "give the job an Optimizer"
-            )
-        )
-        {
-            LogLine(logger, line);
-        }
-
-        return Expansion.Expand(open.With(plan.Job, choice));
+        // The folder takes the copies of the rows.
+        DurableFile.Change(folder, () => Directory.CreateDirectory(folder));
+        return await planning.PlanAsync(fetched, cancellationToken).ConfigureAwait(false);
     }
 
     private RunRequest RequestOf(string folder) =>
@@ -121,7 +133,7 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
             Out = folder,
             IsResume = options.Resume,
             Time = options.Time,
-            Remedies = new("set FlameEdgeJobOptions.Resume", "another FlameEdgeJobOptions.Folder"),
+            Remedies = FolderRemedies.OfPrograms,
         };
 
     private void Check(JobPlan plan)

@@ -30,5 +30,5 @@ internal static class RepeatableRounds
 
     // Users' loops and roles are promised that what they have stored survives a kill.
     private static bool HasOwnCode(JobSpec job, RoleCatalog roles) =>
-        job.Model is { HasOwnLoop: true } || job.Graph.Roles.Any(role => roles.IsOwn(role.Program));
+        job.Method.RunsUserCode || job.Graph.Roles.Any(role => roles.IsOwn(role.Program));
 }

@@ -18,6 +18,7 @@ internal sealed class RunFolder : IAsyncDisposable
 {
     private const string Collection = "run";
     private const string Key = "run";
+    private const string JobKey = "job";
 
     private RunFolder(string path, IStateStore state)
     {
@@ -73,9 +74,8 @@ internal sealed class RunFolder : IAsyncDisposable
                 BusyFile.Delete(System.IO.Path.Combine(path, RunResults.EventsFile));
             }
 
-            var folder = new RunFolder(path, state);
-            await folder.NoteAsync("running", fingerprint, cancellationToken);
-            return folder;
+            await state.CommitAsync([RunOf("running", fingerprint), .. JobOf(request.Job)], cancellationToken);
+            return new(path, state);
         }
         catch
         {
@@ -85,19 +85,34 @@ internal sealed class RunFolder : IAsyncDisposable
     }
 
     /// <summary>Reads the run that a folder holds; null if it holds none.</summary>
+    /// <param name="plan">The job whose description is wanted; null for none.</param>
     /// <exception cref="StateException">The folder cannot be written, or another process uses it.</exception>
-    public static async Task<StoredRun?> ReadAsync(string path, JobPlan plan, ILogger logger, CancellationToken cancellationToken)
+    public static async Task<StoredRun?> ReadAsync(string path, JobPlan? plan, ILogger logger, CancellationToken cancellationToken)
     {
-        await using var state = LiteDbStateStore.Open(System.IO.Path.Combine(path, "state"), logger);
-        var description = await new DescriptionStore(state, (plan.Top ?? plan.Workers[0]).Id.Value).ReadAsync(cancellationToken);
-        return await state.ReadAsync(Collection, Key, cancellationToken) is { } json
-            ? new(JsonDocument.Parse(json).RootElement.GetProperty("fingerprint").GetString(), description)
-            : null;
+        var statePath = System.IO.Path.Combine(System.IO.Path.GetFullPath(path), "state");
+        if (!Directory.Exists(statePath))
+        {
+            return null;
+        }
+
+        await using var state = LiteDbStateStore.Open(statePath, logger);
+        if (await state.ReadAsync(Collection, Key, cancellationToken) is not { } json)
+        {
+            return null;
+        }
+
+        return new(
+            JsonElement.Parse(json).GetProperty("fingerprint").GetString(),
+            plan is null ? null : await new DescriptionStore(state, (plan.Top ?? plan.Workers[0]).Id.Value).ReadAsync(cancellationToken),
+            await state.ReadAsync(Collection, JobKey, cancellationToken) is { } job
+                ? JsonSerializer.Deserialize(job, StoredJobJson.Default.StoredJob)
+                : null
+        );
     }
 
     /// <summary>Marks the run as completed, so that nothing is left to resume.</summary>
-    public Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) =>
-        NoteAsync("completed", JobFingerprint.Of(plan), cancellationToken);
+    public async Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) =>
+        await State.CommitAsync([RunOf("completed", JobFingerprint.Of(plan))], cancellationToken);
 
     /// <summary>The full path of a file in this folder.</summary>
     public string File(string name) => System.IO.Path.Combine(Path, name);
@@ -108,22 +123,15 @@ internal sealed class RunFolder : IAsyncDisposable
     {
         if (former?.GetProperty("fingerprint").GetString() is { } known && known != fingerprint)
         {
-            throw new TopologyException(
-                $"the state in {path} belongs to another job or topology: resume with the job it was started with, or {remedies.Another}"
-            );
+            throw remedies.OtherJob(path);
         }
     }
 
-    private async Task NoteAsync(string state, string fingerprint, CancellationToken cancellationToken) =>
-        await State.CommitAsync(
-            [
-                new StateChange(
-                    Collection,
-                    Key,
-                    Encoding.UTF8.GetBytes($$"""{"state":"{{state}}","fingerprint":"{{fingerprint}}"}"""),
-                    IsManifest: true
-                ),
-            ],
-            cancellationToken
-        );
+    private static StateChange RunOf(string state, string fingerprint) =>
+        new(Collection, Key, Encoding.UTF8.GetBytes($$"""{"state":"{{state}}","fingerprint":"{{fingerprint}}"}"""), IsManifest: true);
+
+    private static StateChange[] JobOf(StoredJob? job) =>
+        job is null
+            ? []
+            : [new(Collection, JobKey, JsonSerializer.SerializeToUtf8Bytes(job, StoredJobJson.Default.StoredJob), IsManifest: true)];
 }

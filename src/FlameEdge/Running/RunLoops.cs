@@ -18,7 +18,7 @@ internal static class RunLoops
     public static LoopSetup Of(RunRequest request, JobPlan plan, IReadOnlyList<WorkerId> workers, KindCatalog kinds)
     {
         var loops = new LoopSetup { Commands = TrainerCommand.LoopsOf(request.Trainers) };
-        if (plan.Job.Model is not { HasOwnLoop: true } model)
+        if (plan.Job.Model is not { Method.RunsUserCode: true } model)
         {
             return request.Trainers is [var unused, ..]
                 ? throw new TopologyException(

@@ -32,10 +32,16 @@ internal sealed record RunRequest
     public bool IsResume { get; init; }
 
     /// <summary>The remedies that error messages suggest if the folder already has a run.</summary>
-    public FolderRemedies Remedies { get; init; } = new("continue it with --resume", "choose another folder with --out");
+    public FolderRemedies Remedies { get; init; } = FolderRemedies.OfCommands;
 
-    /// <summary>Gives the caller's own doubts about a model that was learned from such data; null if it has none.</summary>
-    public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
+    /// <summary>The job to store; null if it has no text.</summary>
+    public StoredJob? Job { get; init; }
+
+    /// <summary>Gets the path under which the job is saved beside the results.</summary>
+    public Action<string>? JobSaved { get; init; }
+
+    /// <summary>Gives the planner's doubts about a model that was learned from such data; null if it has none.</summary>
+    public Func<DataDescription?, IEnumerable<string>>? Doubts => Job is null ? null : Job.DoubtsAbout;
 
     /// <inheritdoc cref="Hosting.JobSetup.NeedsTwoClasses"/>
     public bool NeedsTwoClasses { get; init; }
@@ -58,8 +64,3 @@ internal sealed record RunRequest
     /// <summary>True to write the result as JSON to standard output, and progress to standard error.</summary>
     public bool IsJson { get; init; }
 }
-
-/// <summary>The remedies for a folder that already has a run, worded for the caller's interface.</summary>
-/// <param name="Resume">How to continue that run.</param>
-/// <param name="Another">How to choose another folder.</param>
-internal sealed record FolderRemedies(string Resume, string Another);

@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Files;
+using FlameEdge.Methods;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
@@ -229,7 +230,7 @@ internal sealed class RunResults(
     // A solved model has only one score, which makes no curve.
     private void WritePlots(JobResult result, string place, List<string> files)
     {
-        var isSolved = plan.Job.Model is { IsSolved: true } || result.Rounds is [.., { Numbers: [{ IsOfPatches: true }] }];
+        var isSolved = plan.Job.Method.Scoring == ScoringMode.AtTheEnd || result.Rounds is [.., { Numbers: [{ IsOfPatches: true }] }];
         var skipped = isSolved ? s_curves : [];
         foreach (var name in skipped.Append(ImportanceFile))
         {

@@ -15,7 +15,9 @@ internal static class RuntimeText
         var names = workers
             .Select(worker => plan.Find(worker)!.Role)
             .Distinct() // These workers have run, so Find does not return null.
-            .Select(role => plan.Job.Model is { HasOwnLoop: true } own ? $"trainer {own.Trainer}" : plan.Job.RuntimeOf(role, available))
+            .Select(role =>
+                plan.Job.Model is { Method.RunsUserCode: true } own ? $"trainer {own.Trainer}" : plan.Job.RuntimeOf(role, available)
+            )
             .Distinct()
             .Select(name => engines.FirstOrDefault(engine => engine.Name == name) is { } engine ? $"{engine.Name} {engine.Version}" : name);
         return $"{RuntimeInformation.FrameworkDescription}; {string.Join(", ", names)}; {RuntimeInformation.ProcessArchitecture} {Vectors}";

@@ -64,6 +64,7 @@ internal static partial class SpecYaml
         {
             SpecMapping mapping => $"{{ {string.Join(", ", mapping.Entries.Select(one => $"{InLine(one.Key)}: {InLine(one.Value)}"))} }}",
             SpecSequence sequence => $"[{string.Join(", ", sequence.Items.Select(InLine))}]",
+            SpecScalar { Json: { } literal } => literal,
             SpecScalar { IsNull: false, Text: var text } => Plain().IsMatch(text) ? text : $"\"{string.Concat(text.Select(Escaped))}\"",
             _ => "null",
         };

@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Predicting;
-using FlameEdge.Running;
+using FlameEdge.Planning;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.CsvRunning;
@@ -321,9 +321,9 @@ public sealed class ChangeForecastTests : IDisposable
         };
         JobSpec[] jobs =
         [
-            made.Read(),
-            (made with { LearnsChange = true }).Read(),
-            (made with { LearnsChange = true, HasHistory = true }).Read(),
+            OwnFiles.Read(made),
+            OwnFiles.Read(made with { LearnsChange = true }),
+            OwnFiles.Read(made with { LearnsChange = true, HasHistory = true }),
         ];
 
         Assert.Distinct(jobs.Select(job => JobFingerprint.Of(Expansion.Expand(job))));

@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Onnx.Predicting;
-using FlameEdge.Running;
+using FlameEdge.Planning;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.CsvRunning;
@@ -68,8 +68,8 @@ public sealed class ForecastTests : IDisposable
     public void A_job_with_a_calendar_is_another_job_for_a_resume()
     {
         var made = new JobOutline([Meter()], "kw", new() { Kind = "trees" }) { PredictsNumbers = true, Ahead = TimeSpan.FromDays(1) };
-        var plain = made.Read();
-        var dated = (made with { Calendar = ["hour"] }).Read();
+        var plain = OwnFiles.Read(made);
+        var dated = OwnFiles.Read(made with { Calendar = ["hour"] });
 
         Assert.NotEqual(JobFingerprint.Of(Expansion.Expand(plain)), JobFingerprint.Of(Expansion.Expand(dated)));
     }

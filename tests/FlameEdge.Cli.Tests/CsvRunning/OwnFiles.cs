@@ -1,7 +1,9 @@
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
+using FlameEdge.Planning;
 using FlameEdge.Testing;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
@@ -30,6 +32,8 @@ internal sealed class OwnFiles : IDisposable
     public static JsonElement Result(string folder) => JsonElement.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
 
     public static string? ModelIn(string folder) => Result(folder).GetProperty("model").GetString();
+
+    public static JobSpec Read(JobOutline job) => new JobSettings([], new(), Encoding: null).Read(job.Tree());
 
     public void Dispose() => _folder.Dispose();
 

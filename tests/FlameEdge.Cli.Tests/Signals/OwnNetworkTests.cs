@@ -1,8 +1,6 @@
-using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.CsvRunning;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Cli.Tests.BadInput;
-using FlameEdge.Running;
+using FlameEdge.Planning;
 using FlameEdge.Testing.Samples;
 using FlameEdge.Topology;
 
@@ -109,7 +107,7 @@ public sealed class OwnNetworkTests : IDisposable
     {
         var site = _sites.Pictures("site-1", 2);
         var job = new JobOutline([site], "", new() { Kind = "cnn" }) { Format = SampleFormats.Pictures };
-        var choice = new NetworkChoice(new(site), new(new JobSource(YamlSpecReader.Read), []), new());
+        var choice = new NetworkChoice(new(site), new([], new(), Encoding: null));
         List<string> decisions = [];
 
         Assert.Null(choice.Choose(job, NetworkChoice.ClassesFrom, decisions));

@@ -3,7 +3,7 @@ using System.IO.Compression;
 using FlameEdge.Cli.TableFiles;
 using FlameEdge.Cli.Tests.CsvRunning;
 using FlameEdge.Diagnostics;
-using FlameEdge.Running;
+using FlameEdge.Planning;
 using Parquet;
 using Parquet.Schema;
 

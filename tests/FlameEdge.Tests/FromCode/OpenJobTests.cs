@@ -1,5 +1,8 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.LiteDb;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Tests.FromCode;
 
@@ -99,10 +102,23 @@ public sealed class OpenJobTests : IDisposable
     public async Task A_linear_run_of_an_earlier_release_resumes_as_one()
     {
         (await RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state", rounds: 2))).Dispose();
+        await ForgetJobAsync();
 
         using var result = await RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state"), isResume: true);
 
         Assert.Equal(20, LastRound());
+    }
+
+    [Fact]
+    public async Task A_run_does_not_resume_with_another_model()
+    {
+        (await RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state", rounds: 2))).Dispose();
+
+        var refusal = await Assert.ThrowsAsync<TopologyException>(() =>
+            RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state"), isResume: true)
+        );
+
+        Assert.Contains("another kind of model", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -117,7 +133,7 @@ public sealed class OpenJobTests : IDisposable
 
         using var result = await RunAsync(isSet ? job with { Optimizer = new() } : job);
 
-        Assert.Equal(isSet, LastRound() == 20);
+        Assert.Equal(isSet, LastRound() <= 20);
     }
 
     [Theory]
@@ -134,7 +150,7 @@ public sealed class OpenJobTests : IDisposable
 
         using var result = await RunAsync(FlameEdgeJob.FromRows(sites, "State", new() { Model = new() { Kind = "mlp" } }));
 
-        Assert.Equal(isUsual, LastRound() == 20);
+        Assert.Equal(isUsual, LastRound() <= 20);
     }
 
     [Theory]
@@ -156,6 +172,7 @@ public sealed class OpenJobTests : IDisposable
                 }
             );
             (await RunAsync(former with { Rounds = former.Rounds with { Count = 8 } })).Dispose();
+            await ForgetJobAsync();
         }
 
         var rounds = how switch
@@ -183,6 +200,13 @@ public sealed class OpenJobTests : IDisposable
                     force < (material == Material.Steel ? 55 : 35) ? "ok" : "scrap"
                 );
             });
+
+    // Release 0.6.0 left the same state, without this document.
+    private async Task ForgetJobAsync()
+    {
+        await using var state = LiteDbStateStore.Open(Path.Combine(_folder["out"], "state"), NullLogger.Instance);
+        await state.CommitAsync([new("run", "job", null, IsManifest: true)], Token);
+    }
 
     private int LastRound() => JobResult.Read(Path.Combine(_folder["out"], "result.json")).Rounds[^1].Round;
 

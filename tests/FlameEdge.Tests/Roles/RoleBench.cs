@@ -38,7 +38,7 @@ internal sealed class RoleBench : IAsyncDisposable
         );
         var options = new FlameEdgeJobOptions();
         options.Roles.Add("own", static (_, _) => Task.CompletedTask);
-        _plan = options.Read(_folder["job.yaml"]);
+        _plan = options.PlanOf(options.Read(_folder["job.yaml"], [], encoding: null));
         _backend = broker is null
             ? new MemoryChannelBackend(new MemoryHub(), mailboxCapacity: 8)
             : new MqttFleet(new() { Broker = broker, Job = "talk" }, TimeProvider.System, Log);

@@ -11,6 +11,8 @@ internal static class Paths
             return "";
         }
 
-        return Path.GetFullPath(Path.Combine(folder, HomeFolder.Resolve(path, folder)));
+        var full = Path.GetFullPath(Path.Combine(folder, HomeFolder.Resolve(path, folder)));
+        (at as SpecScalar)?.FullPath = full;
+        return full;
     }
 }

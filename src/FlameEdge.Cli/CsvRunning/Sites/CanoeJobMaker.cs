@@ -1,14 +1,12 @@
-using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Sites;
 
 /// <summary>Completes the job of <c>run --canoe</c>: it finds the classes of all sites, and fits the settings to their rows.</summary>
-internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, KindCatalog kinds)
+internal static class CanoeJobMaker
 {
     /// <summary>The kind of a site's model, unless an option names another.</summary>
     public const string UsualKind = "mlp";
@@ -21,47 +19,45 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
         return job with { Model = job.Model.Kind == UsualKind ? job.Model with { Hidden = [64, 32] } : job.Model, Sites = new() };
     }
 
-    /// <summary>Makes the job for CSV files.</summary>
-    /// <param name="lines">The decisions so far. It gets further ones.</param>
+    /// <summary>Completes the job for CSV files.</summary>
+    /// <param name="words">The files, folders and patterns, as they were typed.</param>
     /// <exception cref="FlameEdgeException">The files cannot be read, or their sites cannot learn.</exception>
-    public MadeJob OfTables(JobOutline job, LabelSurvey labels, List<string> lines, string? folder, CancellationToken cancellationToken)
+    public static PlannedJob OfTables(PlanDraft draft, IReadOnlyList<string> words, CancellationToken cancellationToken)
     {
-        var sites = new FolderSites(request.Paths, job.Paths);
+        var sites = new FolderSites(words, draft.Outline.Paths);
         if (sites.AreFolders)
         {
-            lines.Add("Each folder is one site, which learns its files in the order of their names. For a site per file, name the files");
+            draft.Decisions.Add(
+                new("Each folder is one site, which learns its files in the order of their names. For a site per file, name the files")
+            );
         }
 
-        var (tree, doubts) = Fitted(job, fitted => sites.TreeOf(fitted, settings), lines, cancellationToken);
-        return new(tree, kinds, folder, lines)
-        {
-            Doubts = [.. new HeldFiles(labels, isAllowed: false).Doubts, .. labels.Doubts, .. labels.MachineDoubts, .. doubts],
-        };
+        Fit(draft, sites.Divide(draft.Finish().Tree), cancellationToken);
+        var planned = draft.Finish();
+        return planned with { Tree = sites.Divide(planned.Tree) };
     }
 
-    /// <summary>Makes the job for arrays, pictures or recordings.</summary>
-    /// <inheritdoc cref="OfTables"/>
-    public MadeJob OfSamples(JobOutline job, List<string> lines, string newData, string? folder, CancellationToken cancellationToken)
+    /// <summary>Completes the job for arrays, pictures or recordings.</summary>
+    /// <exception cref="FlameEdgeException">The files cannot be read, or their sites cannot learn.</exception>
+    public static PlannedJob OfSamples(PlanDraft draft, CancellationToken cancellationToken)
     {
-        var (tree, doubts) = Fitted(job, settings.TreeOf, lines, cancellationToken);
-        return new(tree, kinds, folder, lines) { NewData = newData, Doubts = doubts };
+        Fit(draft, draft.Finish().Tree, cancellationToken);
+        return draft.Finish();
     }
 
-    private (SpecMapping Tree, FileDoubt[] Doubts) Fitted(
-        JobOutline job,
-        Func<JobOutline, SpecMapping> treeOf,
-        List<string> lines,
-        CancellationToken cancellationToken
-    )
+    private static void Fit(PlanDraft draft, SpecMapping tree, CancellationToken cancellationToken)
     {
-        if (JobReader.Read(treeOf(job), Directory.GetCurrentDirectory(), [], programs: null, kinds, new SpecProblems()) is not { } draft)
+        if (
+            JobReader.Read(tree, Directory.GetCurrentDirectory(), [], programs: null, draft.Settings.Kinds, new SpecProblems())
+            is not { } job
+        )
         {
             // The run reads the job again, and reports its problems.
-            return (treeOf(job), []);
+            return;
         }
 
-        CanoeRefusals.OfModel(draft.Model);
-        var survey = SiteSurvey.Of(draft, request.Loader, cancellationToken);
+        CanoeRefusals.OfModel(job.Model);
+        var survey = SiteSurvey.Of(job, draft.Request.Loader, cancellationToken);
         if (survey.HasOnlySingleClasses)
         {
             throw new DatasetException(
@@ -70,8 +66,11 @@ internal sealed class CanoeJobMaker(CsvRequest request, GivenSettings settings, 
             );
         }
 
-        var sites = survey.Settings(job.Model.RenewsLastLayer ? [] : request.Model?.Described?.Description.Classes ?? []);
-        lines.AddRange(survey.Lines(sites));
-        return (treeOf(job with { Sites = sites }), [.. survey.Doubts]);
+        var sites = survey.Settings(
+            draft.Outline.Model.RenewsLastLayer ? [] : draft.Request.ModelFile?.Described?.Description.Classes ?? []
+        );
+        draft.Outline = draft.Outline with { Sites = sites };
+        draft.Decisions.AddRange(survey.Lines(sites).Select(static line => new Decision(line)));
+        draft.Doubts.AddRange(survey.Doubts.Select(static doubt => (new Decision(doubt), (string?)null)));
     }
 }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning.Sites;
@@ -23,7 +22,7 @@ internal static class CanoeRefusals
 
     /// <summary>Checks what can be checked before the files are read.</summary>
     /// <exception cref="TopologyException">An option or a setting cannot work.</exception>
-    public static void OfOptions(ParseResult parsed, GivenSettings settings)
+    public static void OfOptions(ParseResult parsed, JobSettings settings)
     {
         foreach (var (option, reason) in s_options.Where(one => parsed.GetResult(one.Option) is not null))
         {

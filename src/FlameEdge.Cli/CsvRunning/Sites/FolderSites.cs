@@ -1,5 +1,4 @@
 using FlameEdge.Planning;
-using FlameEdge.Running;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Sites;
@@ -27,42 +26,26 @@ internal sealed class FolderSites
     /// <summary>True if the sites are folders.</summary>
     public bool AreFolders { get; }
 
-    /// <summary>The job's tree, with an entry under <c>datasets</c> for each site. The settings apply to all of them.</summary>
-    public SpecMapping TreeOf(JobOutline job, GivenSettings settings)
+    /// <summary>
+    /// Gives a job's tree an entry under <c>datasets</c> for each site, and returns it. The settings apply to all of them.
+    /// </summary>
+    public SpecMapping Divide(SpecMapping tree)
     {
-        var tree = settings.TreeOf(job);
-        if (!AreFolders)
+        if (AreFolders && DatasetEntry.Of(tree) is { } whole)
         {
-            return tree;
+            var paths = DeviceFiles.Of([.. _sites.Select(static site => site.Key)]);
+
+            // Where names are not unique, OwnNames has others. So each device has a safe name here.
+            var names = paths.OwnNames() ?? [.. paths.Devices.Select(static device => SafeName.From(device)!)];
+            DatasetEntry.Replace(
+                tree,
+                _sites.Select(
+                    (site, at) =>
+                        DatasetEntry.Merged(DatasetEntry.Part(whole, site.ToHashSet().Contains), names[at], at > 0 ? names[0] : null)
+                )
+            );
         }
 
-        var paths = DeviceFiles.Of([.. _sites.Select(static site => site.Key)]);
-
-        // Where names are not unique, OwnNames has others. So each device has a safe name here.
-        var names = paths.OwnNames() ?? [.. paths.Devices.Select(static device => SafeName.From(device)!)];
-        List<SpecNode> entries = [];
-        foreach (var (site, name) in _sites.Zip(names))
-        {
-            // The entries share no nodes, because the job reader replaces parameters in place.
-            if (GivenSettings.EntryOf(settings.TreeOf(job)) is not { } whole)
-            {
-                return tree;
-            }
-
-            var entry = DatasetEntry.Part(whole, site.ToHashSet().Contains);
-            entry.Set(Text("name"), Text(name));
-            entry.Set(Text("merge"), Text("true"));
-            if (entries.Count > 0 && entry["standardize"] is SpecScalar { Text: "pooled" })
-            {
-                entry.Set(Text("standardize"), new SpecMapping(tree.Position, [new SpecEntry(Text("like"), Text(names[0]))]));
-            }
-
-            entries.Add(entry);
-        }
-
-        tree.Set(Text("datasets"), new SpecSequence(tree.Position, entries));
         return tree;
-
-        SpecScalar Text(string text) => new(tree.Position, text);
     }
 }

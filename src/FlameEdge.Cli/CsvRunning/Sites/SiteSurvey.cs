@@ -1,4 +1,3 @@
-using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Drift;
 using FlameEdge.Data;
@@ -6,7 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Planning;
-using FlameEdge.Running;
+using FlameEdge.Planning.Rules;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning.Sites;
@@ -32,9 +31,9 @@ internal sealed class SiteSurvey
     }
 
     /// <summary>The doubts that the rows raise about the scores.</summary>
-    public IEnumerable<FileDoubt> Doubts =>
+    public IEnumerable<string> Doubts =>
         _sites.Where(static site => HasOneClass(site.Report)).Select(static site => site.Name).ToList() is [_, ..] single
-            ? [new($"some sites have only one class, so their score says little: {Some(single)}")]
+            ? [$"some sites have only one class, so their score says little: {Some(single)}"]
             : [];
 
     /// <summary>True if no site has two classes, so that none can learn to tell them apart.</summary>
@@ -52,7 +51,7 @@ internal sealed class SiteSurvey
         {
             if (worker.Dataset is { } id && job.Datasets[id] is { Source: not null } dataset)
             {
-                var small = dataset with { ModelSample = PretrainedNetwork.SmallPicture };
+                var small = dataset with { ModelSample = PretrainedRule.SmallPicture };
                 sites.Add((worker.Id, id.Value, ReadingBudget.Within(null, () => loader.Survey(small), cancellationToken)));
             }
         }

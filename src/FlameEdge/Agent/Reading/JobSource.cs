@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Flame;
@@ -9,7 +10,14 @@ namespace FlameEdge.Agent.Reading;
 /// <param name="Plan">The job with all its workers; null if the job was rejected.</param>
 /// <param name="Found">Problems and notes, for standard error.</param>
 /// <param name="Text">The file's tree with overrides and parameters applied; null for a folder in Flame's format.</param>
-internal sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Text);
+internal sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Text)
+{
+    /// <summary>The full path of the job's file; null if it has none, or several.</summary>
+    public string? File { get; init; }
+
+    /// <summary>The SHA-256 of that file; empty without one.</summary>
+    public string Hash { get; init; } = string.Empty;
+}
 
 /// <summary>
 /// Reads a job from a JSON file, a folder that holds one, or a folder in Flame's format. Also reads YAML if a YAML reader is given.
@@ -48,8 +56,8 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
     {
         var found = new SpecProblems();
         var overrides = Overrides(sets, found);
-        var (job, text) = found.IsEmpty ? ReadSpec(path, overrides, programs, rolesHere, encoding, found) : default;
-        return new(job is null ? null : Expansion.Expand(job), found, job is null ? null : text);
+        var (job, file) = found.IsEmpty ? ReadSpec(path, overrides, programs, rolesHere, encoding, found) : default;
+        return job is null ? new(null, found, null) : (file ?? new(null, found, null)) with { Plan = Expansion.Expand(job) };
     }
 
     /// <summary>Reads, checks and expands a job text that has no folder.</summary>
@@ -63,7 +71,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         return new(job is null ? null : Expansion.Expand(job), found, job is null ? null : root);
     }
 
-    private (JobSpec? Job, SpecNode? Text) ReadSpec(
+    private (JobSpec? Job, JobReading? File) ReadSpec(
         string path,
         IReadOnlyList<SpecOverride> overrides,
         IReadOnlySet<string>? programs,
@@ -114,7 +122,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
     private static bool IsPartOfFlame(string path) =>
         Path.GetFileName(path) is FlameFolder.SchemaFile or "job.json" && FlameFolder.IsOne(Path.GetDirectoryName(path) ?? "");
 
-    private (JobSpec? Job, SpecNode? Text) ReadFile(
+    private (JobSpec? Job, JobReading? File) ReadFile(
         string path,
         IReadOnlyList<SpecOverride> overrides,
         IReadOnlySet<string>? programs,
@@ -129,7 +137,12 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         }
 
         var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? Path.DirectorySeparatorChar.ToString();
-        return (JobReader.Read(root, folder, overrides, programs, kinds, found, rolesHere, encoding), root);
+        var file = new JobReading(null, found, root)
+        {
+            File = Path.GetFullPath(path),
+            Hash = Convert.ToHexStringLower(SHA256.HashData(bytes)),
+        };
+        return (JobReader.Read(root, folder, overrides, programs, kinds, found, rolesHere, encoding), file);
     }
 
     private SpecNode? Tree(ReadOnlySpan<byte> bytes, string path, SpecProblems found)
