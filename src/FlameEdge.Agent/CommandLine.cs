@@ -5,8 +5,8 @@ using FlameEdge.Agent.Settings;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Hosting;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent;
 

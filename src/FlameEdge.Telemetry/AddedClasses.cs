@@ -3,8 +3,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.State;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Telemetry;

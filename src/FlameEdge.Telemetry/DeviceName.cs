@@ -1,7 +1,7 @@
 using System.IO.Hashing;
 using System.Text;
 using FlameEdge.Channels;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 

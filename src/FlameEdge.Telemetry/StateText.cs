@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Telemetry;
 

@@ -1,6 +1,5 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 

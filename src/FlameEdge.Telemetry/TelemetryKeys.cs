@@ -1,7 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 

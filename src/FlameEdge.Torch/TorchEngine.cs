@@ -2,7 +2,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Torch.Modules;
 using FlameEdge.Torch.Native;
 using FlameEdge.Torch.Predicting;

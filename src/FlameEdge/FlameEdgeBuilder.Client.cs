@@ -1,6 +1,6 @@
 using FlameEdge.CurrentModels;
 using FlameEdge.Hosting;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;

@@ -1,10 +1,10 @@
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge;
 

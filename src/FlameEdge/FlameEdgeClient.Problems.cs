@@ -1,5 +1,5 @@
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge;
 

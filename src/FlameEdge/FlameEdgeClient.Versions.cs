@@ -1,11 +1,11 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.CurrentModels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge;

@@ -1,13 +1,13 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.State;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Watching;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge;

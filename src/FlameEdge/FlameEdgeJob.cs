@@ -1,13 +1,13 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Diagnostics;
 using FlameEdge.FromCode;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Planning;
 using FlameEdge.Planning.Programs;
 using FlameEdge.Rounds;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge;
 

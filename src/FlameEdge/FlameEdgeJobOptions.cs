@@ -1,15 +1,14 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Agent.Reading;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.FromCode;
 using FlameEdge.Hosting;
+using FlameEdge.JobFile;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge;

@@ -1,6 +1,6 @@
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Live;
-using FlameEdge.Operating;
-using FlameEdge.Watching;
 
 namespace FlameEdge;
 

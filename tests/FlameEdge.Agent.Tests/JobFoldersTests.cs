@@ -1,5 +1,4 @@
 using FlameEdge.Agent.Serving;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;

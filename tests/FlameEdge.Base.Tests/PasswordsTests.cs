@@ -1,5 +1,5 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Tests;
 

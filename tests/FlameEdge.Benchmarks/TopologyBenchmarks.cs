@@ -1,10 +1,9 @@
 using BenchmarkDotNet.Attributes;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Cli;
-using FlameEdge.Cli.Reading;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Flame;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Flame;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Benchmarks;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

@@ -1,7 +1,8 @@
 using FlameEdge.Agent.Reading;
+using FlameEdge.JobFile;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Cli.Reading;
+namespace FlameEdge.Cli.Tests;
 
 /// <summary>Reads a job as the command-line tool does.</summary>
 internal static class JobFile

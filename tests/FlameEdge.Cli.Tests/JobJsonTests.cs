@@ -1,4 +1,3 @@
-using FlameEdge.Cli.Reading;
 using FlameEdge.Hosting;
 using FlameEdge.Testing;
 

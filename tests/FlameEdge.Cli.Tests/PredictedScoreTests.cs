@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Cli.Tests.BadInput;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;

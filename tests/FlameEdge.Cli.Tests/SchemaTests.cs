@@ -1,7 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Tests;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Cli.Reading;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests;

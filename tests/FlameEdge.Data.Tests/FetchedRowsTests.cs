@@ -2,7 +2,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Data;
 

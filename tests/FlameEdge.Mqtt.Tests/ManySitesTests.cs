@@ -3,10 +3,11 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Hosting;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Mqtt.Tests;

@@ -1,7 +1,7 @@
 using System.Text;
+using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Topology;

@@ -169,7 +169,7 @@ internal static class ApiPages
                 .ThenBy(static group => group.Key, StringComparer.Ordinal),
         ];
 
-    // FlameEdge.Topology of FlameEdge.Topology.Reading.
+    // FlameEdge.Models of FlameEdge.Models.Description.
     private static string PartOf(string name) => string.Join('.', name.Split('.').Take(2));
 
     private static void AddTypes(Markdown page, IEnumerable<IGrouping<string, Type>> namespaces)

@@ -6,7 +6,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Probing;
 using FlameEdge.Testing;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Reference.Tests;
 

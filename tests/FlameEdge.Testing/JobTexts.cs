@@ -1,6 +1,7 @@
 using System.Text;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Xunit;
 
 namespace FlameEdge.Testing;

@@ -121,7 +121,7 @@ public sealed class FromCsvTests : IDisposable
                 + " "
                 + end
         );
-        var written = new FlameEdge.Agent.Reading.JobSource(Cli.Reading.YamlSpecReader.Read)
+        var written = new FlameEdge.Agent.Reading.JobSource(JobFile.YamlSpecReader.Read)
             .Read(_folder["job.yaml"], [], programs: null)
             .Plan!;
 

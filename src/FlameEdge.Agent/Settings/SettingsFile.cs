@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Settings;
 

@@ -6,10 +6,10 @@ using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Serving;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Agent.Verbs;

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>Parses byte sizes such as <c>4096</c>, <c>64kB</c>, <c>512MB</c>, <c>1.5GB</c> and <c>2GiB</c>.</summary>
 internal static class ByteSizes

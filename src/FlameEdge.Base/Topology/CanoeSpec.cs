@@ -79,7 +79,7 @@ public sealed record CanoeSpec
     public IReadOnlyList<ulong> Revoked { get; init; } = [];
 
     /// <summary>
-    /// Numeric settings that differ from the preset, by their key in the job file (<see cref="Reading.JobKeys.Canoe"/>). False is 0 and
+    /// Numeric settings that differ from the preset, by their key in the job file (<see cref="JobKeys.Canoe"/>). False is 0 and
     /// true is 1.
     /// </summary>
     public IReadOnlyDictionary<string, double> Numbers { get; init; } = new Dictionary<string, double>(StringComparer.Ordinal);

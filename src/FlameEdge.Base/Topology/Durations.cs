@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>Parses and formats durations such as <c>500ms</c>, <c>60s</c>, <c>2m</c>, <c>1h</c> and <c>7d</c>.</summary>
 internal static class Durations

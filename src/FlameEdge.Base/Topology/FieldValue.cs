@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Numerics;
-using FlameEdge.Topology.Reading;
 using static System.FormattableString;
 
 namespace FlameEdge.Topology;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 

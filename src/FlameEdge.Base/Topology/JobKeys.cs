@@ -1,4 +1,4 @@
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>The keys of a job file, by element. A test checks that <c>docs/job.schema.json</c> has the same elements and keys.</summary>
 internal static class JobKeys

@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>An object to which you can add custom kinds, such as the catalog of roles.</summary>

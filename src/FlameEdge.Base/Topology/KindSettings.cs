@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>The settings of a custom kind, as written next to its name in a job file.</summary>

@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>

@@ -5,7 +5,7 @@ internal static class NamePattern
 {
     /// <summary>True for a valid pattern: 1 to 36 characters of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
     public static bool IsOne(string pattern) =>
-        pattern.Length is > 0 and <= Reading.SafeName.MaxLength
+        pattern.Length is > 0 and <= SafeName.MaxLength
         && pattern.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '*');
 
     /// <summary>

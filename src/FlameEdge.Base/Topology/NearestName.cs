@@ -1,4 +1,4 @@
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>Finds the known name that is closest to a misspelled one.</summary>
 internal static class NearestName

@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>The rules for losses that a program adds to its torch engine: their names, who needs them, and what cannot use them.</summary>

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>
 /// Names that can be a topic level: 1 to 36 characters of <c>[a-z0-9-]</c>, and not a word that the topic scheme reserves.

@@ -1,4 +1,4 @@
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>
 /// A position in a text: <c>file:line:column</c>, both counted from 1. Line 0 means a text without lines, such as a command-line argument.

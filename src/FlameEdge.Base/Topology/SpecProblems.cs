@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>A fault in a job file, with its position and a message that includes the remedy.</summary>
 internal sealed record SpecProblem(SpecPosition Position, string Message)

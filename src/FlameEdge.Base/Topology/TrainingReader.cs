@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology;
 
 /// <summary>Reads the training settings of a job, and a role's settings that override them.</summary>

@@ -3,12 +3,12 @@ using System.IO.Enumeration;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Journal;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Alarms;
 

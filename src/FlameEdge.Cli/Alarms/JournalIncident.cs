@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Client.Devices;
 using FlameEdge.Live;
 using FlameEdge.Live.Journal;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Alarms;
 

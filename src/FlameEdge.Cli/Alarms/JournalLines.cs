@@ -3,10 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Journal;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Alarms;
 

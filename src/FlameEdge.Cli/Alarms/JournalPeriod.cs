@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Journal;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Alarms;
 

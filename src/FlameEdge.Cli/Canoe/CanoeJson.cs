@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Cli.Canoe.Broker;
 using FlameEdge.Collaborative.Bench;
-using FlameEdge.Writing;
+using FlameEdge.JobFile;
 
 namespace FlameEdge.Cli.Canoe;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Checking;
 

@@ -7,7 +7,6 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Checking;
 

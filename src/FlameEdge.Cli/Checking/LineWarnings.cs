@@ -1,5 +1,5 @@
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Checking;

@@ -4,14 +4,13 @@ using System.Text.Json;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Answers;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Learning;
 

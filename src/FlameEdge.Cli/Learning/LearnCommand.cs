@@ -1,11 +1,10 @@
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Learning;

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;

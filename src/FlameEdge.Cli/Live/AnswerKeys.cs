@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

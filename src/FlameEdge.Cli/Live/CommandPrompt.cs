@@ -1,8 +1,8 @@
 using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

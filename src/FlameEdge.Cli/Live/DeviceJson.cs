@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using FlameEdge.Watching;
+using FlameEdge.Client.Devices;
 
 namespace FlameEdge.Cli.Live;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Channels;
-using FlameEdge.Watching;
+using FlameEdge.Client.Devices;
 
 namespace FlameEdge.Cli.Live;
 

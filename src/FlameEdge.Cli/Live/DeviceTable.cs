@@ -1,6 +1,6 @@
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Watching;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Live;

@@ -1,8 +1,8 @@
 using System.Globalization;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
-using FlameEdge.Operating;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

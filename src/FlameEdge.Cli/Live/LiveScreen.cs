@@ -1,6 +1,6 @@
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Watching;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 

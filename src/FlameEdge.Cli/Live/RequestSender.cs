@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

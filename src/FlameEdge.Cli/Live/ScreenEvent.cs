@@ -1,4 +1,4 @@
-using FlameEdge.Watching;
+using FlameEdge.Client.Devices;
 
 namespace FlameEdge.Cli.Live;
 

@@ -1,7 +1,7 @@
 using System.Threading.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

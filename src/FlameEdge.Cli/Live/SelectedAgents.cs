@@ -1,8 +1,7 @@
 using System.IO.Enumeration;
-using FlameEdge.Operating;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Operating;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;

@@ -1,7 +1,8 @@
 using System.Text;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Operating;
 

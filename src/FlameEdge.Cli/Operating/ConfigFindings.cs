@@ -1,6 +1,6 @@
 using FlameEdge.Agent;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 

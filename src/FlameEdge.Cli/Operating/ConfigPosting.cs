@@ -1,8 +1,8 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Operating;

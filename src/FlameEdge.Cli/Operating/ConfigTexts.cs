@@ -2,11 +2,11 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;

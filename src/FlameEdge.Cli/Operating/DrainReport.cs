@@ -1,7 +1,7 @@
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 

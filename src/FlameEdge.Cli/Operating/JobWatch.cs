@@ -3,9 +3,9 @@ using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 using Spectre.Console;
 

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Operating;
 

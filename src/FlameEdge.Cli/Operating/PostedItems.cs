@@ -1,6 +1,6 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Operating;
 

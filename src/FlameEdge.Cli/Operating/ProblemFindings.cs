@@ -1,8 +1,8 @@
 using FlameEdge.Agent;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 

@@ -1,7 +1,8 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Operating;
 

@@ -1,8 +1,8 @@
 using System.Buffers.Text;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 

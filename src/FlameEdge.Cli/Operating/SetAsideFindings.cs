@@ -1,6 +1,6 @@
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.JobFile;
 using FlameEdge.Models.Description;
 using FlameEdge.Predicting;
 using FlameEdge.Rounds;
-using FlameEdge.Writing;
 
 namespace FlameEdge.Cli.Predicting;
 

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Replaying;
 

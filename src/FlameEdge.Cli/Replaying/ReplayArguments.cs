@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
 using FlameEdge.Agent.Verbs;
-using FlameEdge.Cli.CsvRunning;
+using FlameEdge.Cli.Run;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Playing.Reading;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Replaying;
 

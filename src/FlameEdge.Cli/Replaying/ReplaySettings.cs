@@ -2,9 +2,10 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Replaying;
 

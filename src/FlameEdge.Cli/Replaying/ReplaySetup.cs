@@ -9,7 +9,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
 using FlameEdge.Telemetry.Finding.Describing;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Replaying;
 

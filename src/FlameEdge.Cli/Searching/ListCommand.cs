@@ -1,6 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Searching;
 

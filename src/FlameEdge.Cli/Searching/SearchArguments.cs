@@ -2,7 +2,6 @@ using System.CommandLine;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Searching;
 

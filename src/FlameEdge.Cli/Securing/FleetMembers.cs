@@ -1,9 +1,9 @@
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Securing;
 

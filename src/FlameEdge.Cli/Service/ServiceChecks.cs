@@ -3,10 +3,10 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Cli.Watching;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Service;
 

@@ -3,9 +3,9 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Serving;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.State;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Service;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Running;
-using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
+using FlameEdge.Cli.Run;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using Spectre.Console;

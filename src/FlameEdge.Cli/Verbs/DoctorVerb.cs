@@ -5,10 +5,10 @@ using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Securing;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
-using FlameEdge.Operating;
 using FlameEdge.State;
 
 namespace FlameEdge.Cli.Verbs;

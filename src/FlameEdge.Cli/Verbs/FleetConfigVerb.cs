@@ -3,9 +3,9 @@ using System.IO.Enumeration;
 using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 

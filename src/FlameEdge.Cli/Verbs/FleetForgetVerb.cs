@@ -3,11 +3,11 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Securing;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 

@@ -4,10 +4,10 @@ using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

@@ -3,10 +3,10 @@ using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Securing;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Mqtt.Renewal;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Verbs;
 

@@ -4,7 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Signing;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Cli.Verbs;

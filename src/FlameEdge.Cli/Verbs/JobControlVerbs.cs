@@ -1,8 +1,8 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;

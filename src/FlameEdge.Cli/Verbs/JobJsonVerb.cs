@@ -3,7 +3,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Writing;
+using FlameEdge.JobFile;
 
 namespace FlameEdge.Cli.Verbs;
 

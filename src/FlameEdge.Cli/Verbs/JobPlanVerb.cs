@@ -5,12 +5,12 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Checks;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Checks;
-using FlameEdge.Writing;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

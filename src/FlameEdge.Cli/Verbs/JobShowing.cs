@@ -5,10 +5,10 @@ using FlameEdge.Cli.Learning;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Operating;
 using FlameEdge.Running;
 using Spectre.Console;
 

@@ -4,8 +4,8 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Verbs;
 

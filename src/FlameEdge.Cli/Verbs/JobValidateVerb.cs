@@ -5,14 +5,14 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
-using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Output;
+using FlameEdge.Cli.Run;
 using FlameEdge.Files;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Checks;
 using FlameEdge.Models.Description;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Checks;
-using FlameEdge.Writing;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

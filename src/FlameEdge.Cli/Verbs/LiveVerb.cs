@@ -3,8 +3,8 @@ using FlameEdge.Agent;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
-using FlameEdge.Operating;
-using FlameEdge.Watching;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

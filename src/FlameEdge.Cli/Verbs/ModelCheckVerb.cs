@@ -3,9 +3,9 @@ using System.Globalization;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Inspection;
-using FlameEdge.Writing;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

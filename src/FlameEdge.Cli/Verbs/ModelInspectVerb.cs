@@ -4,8 +4,8 @@ using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile;
 using FlameEdge.Onnx.Inspection;
-using FlameEdge.Writing;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

@@ -1,5 +1,5 @@
 using System.CommandLine.Parsing;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 

@@ -8,11 +8,11 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Securing;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Access;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;

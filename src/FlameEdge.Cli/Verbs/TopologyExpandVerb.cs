@@ -3,8 +3,8 @@ using System.Globalization;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Output;
+using FlameEdge.JobFile;
 using FlameEdge.Topology;
-using FlameEdge.Writing;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;

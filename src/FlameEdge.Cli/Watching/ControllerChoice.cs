@@ -1,9 +1,8 @@
+using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Watching;
 

@@ -1,15 +1,15 @@
+using FlameEdge.Agent;
 using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Output;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.State;
 using FlameEdge.Waiting;
 

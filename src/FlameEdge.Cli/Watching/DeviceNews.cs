@@ -1,5 +1,5 @@
+using FlameEdge.Client.Devices;
 using FlameEdge.Live;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Watching;
 

@@ -1,9 +1,9 @@
+using FlameEdge.Agent;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Fields;
 using FlameEdge.Telemetry.Finding;
 

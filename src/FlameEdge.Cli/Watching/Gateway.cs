@@ -1,11 +1,11 @@
 using FlameEdge.Agent.Serving;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Cli.Watching;

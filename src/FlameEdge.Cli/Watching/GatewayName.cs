@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Watching;
 

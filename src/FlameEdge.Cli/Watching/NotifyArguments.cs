@@ -2,8 +2,9 @@ using System.CommandLine;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Notifying;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Watching;
 

@@ -1,6 +1,6 @@
 using FlameEdge.Collaborative.Snapshots;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Live;
 

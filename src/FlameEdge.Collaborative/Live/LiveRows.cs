@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Streams;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Live;

@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Roles;
 

@@ -5,7 +5,6 @@ using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Roles;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Profiles;
 

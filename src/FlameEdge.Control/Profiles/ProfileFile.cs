@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Control.Profiles;
 

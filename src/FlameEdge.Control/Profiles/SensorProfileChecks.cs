@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using static FlameEdge.Control.Profiles.FirmwareProfileChecks;
 
 namespace FlameEdge.Control.Profiles;

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 

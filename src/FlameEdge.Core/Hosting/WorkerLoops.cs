@@ -2,7 +2,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
 using FlameEdge.State;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 

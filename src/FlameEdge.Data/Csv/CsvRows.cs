@@ -2,10 +2,10 @@ using System.Collections;
 using FlameEdge.Data.Csv.Forecasts;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 

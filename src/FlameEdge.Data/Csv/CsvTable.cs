@@ -1,9 +1,9 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 

@@ -2,7 +2,8 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 

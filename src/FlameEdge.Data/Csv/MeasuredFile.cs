@@ -5,9 +5,9 @@ using FlameEdge.Data.Csv.Times;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Loading.Csv;
 

@@ -2,9 +2,9 @@ using System.IO.Hashing;
 using System.Text;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Samples;
 

@@ -1,6 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Federated.Agreement;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Answers;
 

@@ -1,6 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Answers;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 

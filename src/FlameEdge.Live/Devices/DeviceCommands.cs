@@ -6,7 +6,7 @@ using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,5 +1,5 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Journal;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 

@@ -7,7 +7,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Media;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,10 +1,11 @@
 using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.History;
 

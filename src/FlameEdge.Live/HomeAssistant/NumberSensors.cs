@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.HomeAssistant;
 

@@ -1,10 +1,10 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Running;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing;
 

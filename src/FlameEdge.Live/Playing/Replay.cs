@@ -1,7 +1,7 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Running;
 using FlameEdge.State;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing;
 

@@ -1,8 +1,8 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.Devices;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Running;
 

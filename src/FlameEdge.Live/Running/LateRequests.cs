@@ -3,7 +3,7 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.Devices;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Running;
 

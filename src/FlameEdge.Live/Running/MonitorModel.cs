@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
@@ -8,7 +9,6 @@ using FlameEdge.Live.Numbers;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Running;
 

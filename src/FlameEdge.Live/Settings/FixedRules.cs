@@ -2,7 +2,6 @@ using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Settings;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Mqtt.Access;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Mqtt.Identity;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Embedded;
 

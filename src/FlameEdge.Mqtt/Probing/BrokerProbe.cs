@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Probing;

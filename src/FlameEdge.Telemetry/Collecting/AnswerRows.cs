@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Files;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.State;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 

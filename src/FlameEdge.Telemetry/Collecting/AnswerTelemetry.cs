@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 

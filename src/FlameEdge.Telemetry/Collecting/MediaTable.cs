@@ -1,9 +1,9 @@
 using FlameEdge.Data;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Media;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 

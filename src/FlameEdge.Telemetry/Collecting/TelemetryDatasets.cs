@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
@@ -7,7 +8,6 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting.Telemetry;
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Collecting;
 

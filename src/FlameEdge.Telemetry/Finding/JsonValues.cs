@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Finding.Signals;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Finding;
 

@@ -1,6 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 

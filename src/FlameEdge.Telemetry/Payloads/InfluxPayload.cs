@@ -1,6 +1,6 @@
 using System.Text;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 

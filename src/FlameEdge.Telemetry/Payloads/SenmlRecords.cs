@@ -1,5 +1,5 @@
 using System.Text.Json;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 

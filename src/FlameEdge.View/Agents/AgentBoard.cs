@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Operating;
 using FlameEdge.View.Serving;
 using Microsoft.Extensions.Hosting;
 

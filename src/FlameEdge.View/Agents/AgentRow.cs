@@ -1,5 +1,5 @@
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Operating;
 
 namespace FlameEdge.View.Agents;
 

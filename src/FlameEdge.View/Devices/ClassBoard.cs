@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Live;
 using FlameEdge.View.Serving;
-using FlameEdge.Watching;
 using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Devices;

@@ -1,4 +1,4 @@
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.View.Serving;
 using FlameEdge.Waiting;
 using Microsoft.AspNetCore.Http;

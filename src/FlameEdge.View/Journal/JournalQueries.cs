@@ -1,9 +1,9 @@
 using System.Globalization;
+using FlameEdge.Client.Devices;
 using FlameEdge.Live.Journal;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.View.Devices;
 using FlameEdge.View.Serving;
-using FlameEdge.Watching;
 using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Journal;

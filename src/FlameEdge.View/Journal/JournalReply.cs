@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Client.Devices;
 using FlameEdge.View.Serving;
-using FlameEdge.Watching;
 
 namespace FlameEdge.View.Journal;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Hosting;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

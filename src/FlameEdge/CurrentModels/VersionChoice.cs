@@ -1,5 +1,5 @@
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Operating;
 
 namespace FlameEdge.CurrentModels;
 

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

@@ -3,9 +3,9 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge.FromCode;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Models;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.FromCode;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using FlameEdge.Agent.Reading;
-using FlameEdge.Cli.Reading;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.FromCode;
 

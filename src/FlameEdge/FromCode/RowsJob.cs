@@ -1,9 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Planning;
 using FlameEdge.Planning.Programs;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge.FromCode;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Feeding;
 using FlameEdge.Mqtt;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Control.Jobs;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 

@@ -1,16 +1,17 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Serving;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.LiteDb;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
-using FlameEdge.Operating;
+using FlameEdge.Problems;
 using FlameEdge.State;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
@@ -112,7 +113,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             Senders = () => rules.Present,
             TakeDownAsync = (agent, cancellation) => FormerNotices.TakeDownAsync(session, mqtt.Prefix, agent, cancellation),
             MakeModel = LearnedModel.PredictorAsync,
-            GiveBackMemoryAsync = Agents.MemoryReturn.Shared.GiveBackAsync,
+            GiveBackMemoryAsync = Agent.MemoryReturn.Shared.GiveBackAsync,
             Live = session.Live,
         };
         await using var beside = await started(controller, session);

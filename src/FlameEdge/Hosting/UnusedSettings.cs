@@ -1,7 +1,7 @@
 using System.Reflection;
 using FlameEdge.CurrentModels;
 using FlameEdge.Mqtt;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.Hosting;

@@ -1,5 +1,5 @@
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
+using FlameEdge.JobFile;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Planning;
 

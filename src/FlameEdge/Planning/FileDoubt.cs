@@ -1,5 +1,5 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning;
 

@@ -1,8 +1,8 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge.Planning;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Planning.Programs;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning;
 

@@ -1,9 +1,8 @@
-using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge.Planning;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning.Profiling;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning;
 

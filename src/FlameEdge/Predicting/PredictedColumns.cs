@@ -1,5 +1,5 @@
 using FlameEdge.Onnx.Predicting;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Predicting;
 

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text;
 using FlameEdge.Data.Code;
 using FlameEdge.Data.Csv;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Predicting;
 

@@ -4,7 +4,6 @@ using FlameEdge.Onnx;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Running;
 

@@ -1,6 +1,6 @@
 using FlameEdge.Agent.Reading;
+using FlameEdge.JobFile;
 using FlameEdge.Topology;
-using FlameEdge.Writing;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Running;

@@ -1,5 +1,5 @@
 using FlameEdge.Rounds;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
 

@@ -78,7 +78,7 @@ internal static class SavedJob
 
     private static string PathOf(string folder, int number) => Path.Combine(folder, number == 1 ? "job.yaml" : $"job-{number}.yaml");
 
-    private static bool IsReadable(string path) => File.Exists(path) && new FileInfo(path).Length <= Cli.Reading.YamlSpecReader.MaxLength;
+    private static bool IsReadable(string path) => File.Exists(path) && new FileInfo(path).Length <= JobFile.YamlSpecReader.MaxLength;
 
     private static bool IsUnchanged(string path)
     {

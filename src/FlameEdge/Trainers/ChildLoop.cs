@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Trainers;

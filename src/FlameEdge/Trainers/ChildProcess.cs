@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.IO.Pipes;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Trainers;

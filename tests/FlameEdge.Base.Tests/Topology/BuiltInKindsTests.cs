@@ -1,5 +1,5 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Topology;
 

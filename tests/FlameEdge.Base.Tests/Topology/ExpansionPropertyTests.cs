@@ -1,7 +1,6 @@
 using CsCheck;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Topology;
 

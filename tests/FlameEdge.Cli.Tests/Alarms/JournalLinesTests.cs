@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Alarms;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Tests.Alarms;
 

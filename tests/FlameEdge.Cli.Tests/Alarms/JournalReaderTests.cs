@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Journal;
@@ -7,7 +8,6 @@ using FlameEdge.Live.Running;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Tests.Alarms;
 

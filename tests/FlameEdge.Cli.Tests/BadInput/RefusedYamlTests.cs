@@ -1,5 +1,5 @@
-using FlameEdge.Cli.Reading;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.BadInput;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using FlameEdge.Cli.Tests.CsvRunning;
+using FlameEdge.Cli.Tests.Run;
 using FlameEdge.Models;
 using static System.FormattableString;
 

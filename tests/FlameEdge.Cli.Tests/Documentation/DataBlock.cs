@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlameEdge.Cli.Reading;
+using FlameEdge.JobFile;
 using FlameEdge.Testing;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.Documentation;
 

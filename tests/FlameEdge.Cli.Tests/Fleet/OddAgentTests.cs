@@ -1,7 +1,7 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
-using FlameEdge.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

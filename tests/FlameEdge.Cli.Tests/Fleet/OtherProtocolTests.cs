@@ -1,9 +1,9 @@
 using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 

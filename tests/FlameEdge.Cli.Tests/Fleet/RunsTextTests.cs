@@ -1,6 +1,6 @@
 using FlameEdge.Cli.Operating;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;

@@ -1,7 +1,7 @@
 using FlameEdge.Channels.Presence;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Tests.Learning;
 

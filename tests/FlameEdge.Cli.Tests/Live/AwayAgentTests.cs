@@ -1,7 +1,7 @@
 using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using static FlameEdge.Cli.Tests.Live.Devices;

@@ -2,9 +2,9 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
+using FlameEdge.Client.Devices;
 using FlameEdge.Live;
 using FlameEdge.Topology;
-using FlameEdge.Watching;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 

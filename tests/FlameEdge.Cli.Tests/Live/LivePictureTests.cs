@@ -2,8 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
-using FlameEdge.Operating;
-using FlameEdge.Watching;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using static FlameEdge.Cli.Tests.Live.Devices;
 
 namespace FlameEdge.Cli.Tests.Live;

@@ -1,9 +1,9 @@
 using System.Threading.Channels;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Tests.Fleet;
+using FlameEdge.Client.Devices;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
-using FlameEdge.Watching;
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 
 namespace FlameEdge.Cli.Tests.Live;

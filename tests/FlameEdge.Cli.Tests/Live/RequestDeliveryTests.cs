@@ -1,11 +1,11 @@
 using System.Text;
 using System.Threading.Channels;
 using FlameEdge.Channels;
+using FlameEdge.Client.Devices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Tests.Live;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Agent.Reading;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Hosting;
+using FlameEdge.JobFile;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loops;

@@ -1,6 +1,5 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Federated;
 using FlameEdge.Hosting;
 using FlameEdge.Models;

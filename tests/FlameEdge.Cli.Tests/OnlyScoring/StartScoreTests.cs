@@ -1,7 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Hosting;
 using FlameEdge.Rounds;

@@ -1,4 +1,4 @@
-using FlameEdge.Cli.Tests.CsvRunning;
+using FlameEdge.Cli.Tests.Run;
 using FlameEdge.Rounds;
 
 namespace FlameEdge.Cli.Tests.OnlyScoring;

@@ -1,4 +1,4 @@
-using FlameEdge.Cli.CsvRunning;
+using FlameEdge.Cli.Run;
 using FlameEdge.Cli.Tests.BadInput;
 using FlameEdge.Planning;
 using FlameEdge.Testing.Samples;

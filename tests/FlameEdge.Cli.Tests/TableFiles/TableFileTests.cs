@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 using FlameEdge.Cli.TableFiles;
-using FlameEdge.Cli.Tests.CsvRunning;
+using FlameEdge.Cli.Tests.Run;
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning;
 using Parquet;

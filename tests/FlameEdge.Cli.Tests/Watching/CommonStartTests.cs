@@ -1,7 +1,7 @@
 using FlameEdge.Agent.Serving;
 using FlameEdge.Cli.Watching;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using Microsoft.Extensions.Logging.Abstractions;

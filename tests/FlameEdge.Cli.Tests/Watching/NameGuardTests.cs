@@ -1,6 +1,6 @@
 using FlameEdge.Cli.Watching;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Lines;
 

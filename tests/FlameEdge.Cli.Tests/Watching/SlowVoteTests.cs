@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Watching;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using FlameEdge.Cli.Watching;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Watching;

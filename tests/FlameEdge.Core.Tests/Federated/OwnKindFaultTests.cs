@@ -1,16 +1,17 @@
 using System.Text;
+using FlameEdge.Agent;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Robust;
 using FlameEdge.Federated.Selection;
 using FlameEdge.Hosting;
-using FlameEdge.Hosting.Agents;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Federated;
 

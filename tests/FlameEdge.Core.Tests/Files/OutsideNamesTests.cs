@@ -1,7 +1,7 @@
+using FlameEdge.Agent;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
 using FlameEdge.Topology;

@@ -10,14 +10,15 @@ internal static class CoreLayers
         ["Diagnostics", "Files"],
         ["Waiting", "Methods"],
         ["Topology", "Parameters"],
+        ["JobFile"],
         ["Rounds"],
         ["Channels", "Models", "State"],
         ["Data"],
         ["Telemetry"],
         ["Tasklets"],
         ["Federated", "Collaborative"],
-        ["Control", "Live"],
-        ["Hosting"],
+        ["Control", "Live", "Hosting"],
+        ["Agent", "Problems"],
     ];
 
     /// <summary>The projects of the core, each with those that it may reference.</summary>

@@ -12,7 +12,7 @@ public partial class FolderOrderTests
         ["Channels"] = ". | Forms, Presence | InMemory, Transfer",
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
         ["Data"] = ". | Csv, Released, Samples, Vibration | Code, Copies | Loading",
-        ["Hosting"] = ". | Agents",
+        ["JobFile"] = "Reading | Checks | . | Flame",
         ["Live"] =
             "People | ., Answers, Detecting | Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
@@ -20,7 +20,6 @@ public partial class FolderOrderTests
         ["Parameters"] = ". | Codecs, Tensors",
         ["Tasklets"] = "Messages | .",
         ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
-        ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
             "Wire | Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance, Ending | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages, Results | Roles, Bench",

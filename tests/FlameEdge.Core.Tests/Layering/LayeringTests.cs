@@ -68,14 +68,6 @@ public partial class LayeringTests
         ["Telemetry/TelemetryReading.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetrySettings.cs"] = "Models.Telemetry",
         ["Telemetry/WindowFeatures.cs"] = "Models.Telemetry",
-        ["Topology/ByteSizes.cs"] = "Topology.Reading",
-        ["Topology/Checks/JobReader.cs"] = "Topology.Reading",
-        ["Topology/Durations.cs"] = "Topology.Reading",
-        ["Topology/JobKeys.cs"] = "Topology.Reading",
-        ["Topology/NearestName.cs"] = "Topology.Reading",
-        ["Topology/SafeName.cs"] = "Topology.Reading",
-        ["Topology/SpecNode.cs"] = "Topology.Reading",
-        ["Topology/SpecProblems.cs"] = "Topology.Reading",
     };
 
     private static readonly HashSet<(string Folder, string Type)> s_coreTypes =
@@ -212,9 +204,9 @@ public partial class LayeringTests
 
     [Theory]
     [InlineData("using FlameEdge.State;", "State")]
-    [InlineData("using Topology = FlameEdge.Topology.Reading;", "Topology")]
+    [InlineData("using Reading = FlameEdge.JobFile.Reading;", "JobFile")]
     [InlineData("    await store.CommitAsync([new State.StateChange(a, b)]);", "State")]
-    [InlineData("    var nearest = Topology.Reading.NearestName.Of(name, names);", "Topology")]
+    [InlineData("    var folder = JobFile.Reading.HomeFolder.Expand(path);", "JobFile")]
     [InlineData("    Parameters.Replace(file, problems);", null)]
     [InlineData("    await context.State.CommitAsync(changes);", null)]
     public void The_rule_sees_usings_and_qualified_names(string line, string? folder) =>

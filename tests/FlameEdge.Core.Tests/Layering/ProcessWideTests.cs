@@ -15,12 +15,12 @@ public sealed class ProcessWideTests
         ["collections"] = (
             @"\bGC\.(Collect|WaitFor|TryStartNoGC|RefreshMemoryLimit|GetTotalMemory\((\w+: )?true)|\bGCSettings\.",
             "GC.Collect();",
-            ["Files/HeapRoom.cs", "Agents/MemoryReturn.cs", "FlameEdge.Torch/TorchTrainer.cs"]
+            ["Files/HeapRoom.cs", "Agent/MemoryReturn.cs", "FlameEdge.Torch/TorchTrainer.cs"]
         ),
         ["the C library's heap"] = (
             @"malloc_trim|mallopt|\bFreedMemory\.",
             "FreedMemory.GiveBack();",
-            ["Hosting/FreedMemory.cs", "Agents/MemoryReturn.cs"]
+            ["Hosting/FreedMemory.cs", "Agent/MemoryReturn.cs"]
         ),
         ["environment"] = (
             @"SetEnvironmentVariable|""(set|put|unset)env""|SetCurrentDirectory|CurrentDirectory = |AppContext\.Set",

@@ -170,7 +170,7 @@ internal static class NoticeParsers
         };
         if (JobSlice.In(input) is { } slice)
         {
-            _ = FlameEdge.Hosting.Agents.JobText.Read(slice.AddTo(document), "/data", new(), slice);
+            _ = FlameEdge.Agent.JobText.Read(slice.AddTo(document), "/data", new(), slice);
         }
     }
 

@@ -1,15 +1,14 @@
 using System.Text;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Reading;
-using FlameEdge.Cli.Reading;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Fuzzing.Running;
+using FlameEdge.JobFile;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Access.Files;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Fuzzing.Targets;
 
@@ -28,7 +27,7 @@ internal static class SettingsParsers
         [
             new(
                 "job in JSON",
-                "Topology.Reading Topology.Checks Topology.JobKeys",
+                "JobFile.Reading JobFile.Checks JobFile.JobReader Topology.JobKeys Topology.Spec Topology.Durations Topology.ByteSizes",
                 () => Jobs().Select(AsJson),
                 input => ReadJob("job.json", input)
             )
@@ -36,7 +35,7 @@ internal static class SettingsParsers
                 SpareBytes = JobBytes,
                 Share = 4,
             },
-            new("folder of Flame", "Topology.Flame", () => [FlameFolder()], ReadFlameFolder) { SpareBytes = JobBytes },
+            new("folder of Flame", "JobFile.Flame", () => [FlameFolder()], ReadFlameFolder) { SpareBytes = JobBytes },
             new(
                 "configuration of an agent",
                 "Agent.Configuration Telemetry.TelemetryChecks Telemetry.WindowChecks Live.Settings",
@@ -48,7 +47,7 @@ internal static class SettingsParsers
             },
             new(
                 "policy",
-                "Agent.Configuration.AgentPolicy Topology.Reading.JsonKeys Topology.Reading.JsonFile",
+                "Agent.Configuration.AgentPolicy JobFile.Reading.JsonKeys JobFile.Reading.JsonFile",
                 () => [Parts.Of("{'controllers':['boss'],'operators':['ann'],'requireSigned':true,'most':{'threads':2},'jobs':['a*']}")],
                 input => AgentPolicy.ReadOfFleet(Scratch.Write("policy.json", input)),
                 typeof(TopologyException)
@@ -65,7 +64,7 @@ internal static class SettingsParsers
         return
         [
             .. json.Select(static parser => parser with { Editor = JsonEditor.Apply }),
-            new("job in YAML", "Cli.Reading", Jobs, input => ReadJob("job.yaml", input)) { SpareBytes = JobBytes, Share = 2 },
+            new("job in YAML", "JobFile.YamlSpecReader", Jobs, input => ReadJob("job.yaml", input)) { SpareBytes = JobBytes, Share = 2 },
         ];
     }
 

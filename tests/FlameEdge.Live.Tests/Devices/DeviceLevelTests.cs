@@ -1,6 +1,6 @@
 using FlameEdge.Live.Devices;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using static FlameEdge.Tests.Live.Devices.PlayedRoom;
 
 namespace FlameEdge.Tests.Live.Devices;

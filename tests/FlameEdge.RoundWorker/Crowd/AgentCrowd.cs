@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;

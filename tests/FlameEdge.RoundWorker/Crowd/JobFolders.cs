@@ -1,4 +1,4 @@
-using FlameEdge.Hosting.Agents;
+using FlameEdge.Agent;
 using FlameEdge.LiteDb;
 using FlameEdge.State;
 using Microsoft.Extensions.Logging.Abstractions;

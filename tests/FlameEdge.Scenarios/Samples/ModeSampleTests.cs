@@ -118,7 +118,7 @@ public class ModeSampleTests
         Assert.Empty(Modes.Select(mode => mode.Data).Except([.. steps, "classical"]));
     }
 
-    private static JobText Read(string mode) => JobText.Of(File.ReadAllText(Path.Combine(s_folder, mode + ".yaml")));
+    private static Curves.JobText Read(string mode) => Curves.JobText.Of(File.ReadAllText(Path.Combine(s_folder, mode + ".yaml")));
 
     // It says in a comment which mode it is.
     private static string WithoutFirstLine(string text) => text[(text.IndexOf('\n', StringComparison.Ordinal) + 1)..];

@@ -1,7 +1,7 @@
+using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Federated;
 using FlameEdge.Hosting;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using FlameEdge.Agent;
 using FlameEdge.Federated.Exchange;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.State;
 
 namespace FlameEdge.Testing.Simulation;

@@ -1,8 +1,8 @@
+using FlameEdge.Client.Devices;
 using FlameEdge.Feeding;
 using FlameEdge.Live.Journal;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Watching;
 using static FlameEdge.AlarmChangeType;
 
 namespace FlameEdge.Tests.Readings;

@@ -1,4 +1,4 @@
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Models.Description;
 

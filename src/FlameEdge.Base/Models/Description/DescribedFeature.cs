@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 

@@ -1,4 +1,4 @@
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Models.Description;
 

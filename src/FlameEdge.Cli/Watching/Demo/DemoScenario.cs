@@ -2,9 +2,9 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Channels;
-using FlameEdge.Cli.Reading;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
-using FlameEdge.Operating;
+using FlameEdge.JobFile;
 using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Watching.Demo;

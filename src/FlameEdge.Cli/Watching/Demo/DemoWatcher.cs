@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
+using FlameEdge.Client.Devices;
+using FlameEdge.Client.Jobs;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Live;
-using FlameEdge.Operating;
 using FlameEdge.Waiting;
-using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Watching.Demo;
 

@@ -8,7 +8,6 @@ using FlameEdge.Control.Jobs.Repairing;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Listening;

@@ -6,7 +6,6 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Requests;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Listening;
 

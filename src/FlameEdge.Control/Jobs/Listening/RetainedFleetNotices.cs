@@ -2,7 +2,6 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Control.Jobs.Listening;

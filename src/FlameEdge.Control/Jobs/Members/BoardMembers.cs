@@ -3,7 +3,6 @@ using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Members;
 

@@ -45,5 +45,5 @@ internal static class OnBoard
         return isGone && !fleet.Holders(dataset).Any(other => other != agent && other.IsUp);
     }
 
-    private static bool SafeToName(string name) => Topology.Reading.SafeName.IsSafe(name);
+    private static bool SafeToName(string name) => Topology.SafeName.IsSafe(name);
 }

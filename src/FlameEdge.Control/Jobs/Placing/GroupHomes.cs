@@ -1,6 +1,5 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Placing;
 

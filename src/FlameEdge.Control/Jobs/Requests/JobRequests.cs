@@ -5,7 +5,7 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Requests;
 

@@ -6,7 +6,6 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Requests;
 

@@ -5,7 +5,8 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Retiring;
 

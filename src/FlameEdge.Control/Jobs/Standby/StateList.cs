@@ -1,5 +1,5 @@
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Standby;
 

@@ -3,7 +3,6 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Texts;
 

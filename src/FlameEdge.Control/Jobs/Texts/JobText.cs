@@ -3,9 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Members;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Checks;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Checks;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Texts;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Times;
 

@@ -1,6 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices.Captions;
 

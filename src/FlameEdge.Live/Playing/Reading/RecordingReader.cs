@@ -1,8 +1,8 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing.Reading;
 

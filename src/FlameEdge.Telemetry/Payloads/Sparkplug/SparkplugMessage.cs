@@ -1,5 +1,5 @@
 using System.Text;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 using Google.Protobuf;
 using Google.Protobuf.Collections;
 using static FlameEdge.Telemetry.Payloads.Sparkplug.SparkplugMetric;

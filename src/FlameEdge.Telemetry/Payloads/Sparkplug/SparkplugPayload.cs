@@ -1,5 +1,5 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 

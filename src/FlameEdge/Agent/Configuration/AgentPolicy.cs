@@ -2,8 +2,8 @@ using System.IO.Enumeration;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,12 +1,10 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Trainers;
 using Microsoft.Extensions.Logging;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Net;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Configuration;

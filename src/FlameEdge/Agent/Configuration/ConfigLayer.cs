@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.Agent.Configuration;

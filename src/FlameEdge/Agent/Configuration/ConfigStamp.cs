@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 

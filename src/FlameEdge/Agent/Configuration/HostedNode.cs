@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.Agent.Configuration;

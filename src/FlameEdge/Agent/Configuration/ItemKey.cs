@@ -1,5 +1,6 @@
 using System.Text;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 

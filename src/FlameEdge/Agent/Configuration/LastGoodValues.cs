@@ -1,6 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,7 +1,7 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,6 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,9 +1,8 @@
 using System.Security.Cryptography;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Files;
-using FlameEdge.Hosting.Agents;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using FlameEdge.Trainers;
 
 namespace FlameEdge.Agent.Configuration;

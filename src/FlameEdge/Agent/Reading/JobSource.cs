@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Flame;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Flame;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Reading;
 

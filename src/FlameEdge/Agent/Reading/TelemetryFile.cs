@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Reading;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.State;
 using FlameEdge.Waiting;

@@ -5,7 +5,6 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Topology;

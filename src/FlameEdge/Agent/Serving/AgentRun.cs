@@ -1,5 +1,3 @@
-using FlameEdge.Hosting.Agents;
-
 namespace FlameEdge.Agent.Serving;
 
 /// <summary>The parts of a running agent. It passes their facts and limits to the fleet's part, once that exists. Thread-safe.</summary>

@@ -1,7 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.State;
 using FlameEdge.Topology;

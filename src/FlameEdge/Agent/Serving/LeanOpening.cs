@@ -1,4 +1,3 @@
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Onnx.Predicting;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using FlameEdge.Hosting.Agents;
 
 namespace FlameEdge.Agent.Serving;
 

@@ -1,6 +1,6 @@
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Serving;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Hosting.Agents;
 
 namespace FlameEdge.Agent.Serving;
 

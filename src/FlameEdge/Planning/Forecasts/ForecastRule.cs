@@ -1,10 +1,10 @@
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Description;
 using FlameEdge.Planning.Profiling;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning.Forecasts;
 

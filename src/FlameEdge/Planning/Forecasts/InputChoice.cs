@@ -1,6 +1,6 @@
 using System.Globalization;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Loading;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning.Forecasts;
 

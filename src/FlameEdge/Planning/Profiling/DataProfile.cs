@@ -1,6 +1,6 @@
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology.Reading;
+using FlameEdge.JobFile.Reading;
 
 namespace FlameEdge.Planning.Profiling;
 

@@ -1,8 +1,8 @@
+using FlameEdge.JobFile;
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Models.Loading;
 using FlameEdge.Planning.Profiling;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
-using FlameEdge.Writing;
 
 namespace FlameEdge.Planning.Programs;
 

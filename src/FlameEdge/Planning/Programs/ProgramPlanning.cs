@@ -1,8 +1,8 @@
 using FlameEdge.Data.Code;
+using FlameEdge.JobFile;
 using FlameEdge.Models.Loading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Writing;
 
 namespace FlameEdge.Planning.Programs;
 

@@ -1,5 +1,5 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Planning.Profiling;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Planning.Rules;
 

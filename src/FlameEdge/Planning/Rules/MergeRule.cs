@@ -1,5 +1,6 @@
+using FlameEdge.JobFile.Reading;
 using FlameEdge.Planning.Profiling;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Planning.Rules;
 

@@ -3,7 +3,6 @@ using FlameEdge.Collaborative.Messages;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Benchmarks.Canoe.Real;
 

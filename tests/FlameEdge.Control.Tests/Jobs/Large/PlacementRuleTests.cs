@@ -122,7 +122,7 @@ public sealed class PlacementRuleTests
             "datasets":[{{datasets}}],"model":{"kind":"softmax","input":[{{random.Next(1, 400_000)}}],"classes":10}
             {{(random.Next(4) == 0 ? ""","robust":{"kind":"my-rule"}""" : "")}} }
             """;
-        var problems = new FlameEdge.Topology.Reading.SpecProblems();
+        var problems = new FlameEdge.Topology.SpecProblems();
         var job = JobText.Read(JsonElement.Parse(text), problems) ?? throw new InvalidOperationException(string.Join('\n', problems.All));
         return job with
         {

@@ -3,8 +3,8 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Testing;
+using FlameEdge.Tests.Agent;
 using FlameEdge.Tests.Control.Jobs;
-using FlameEdge.Tests.Hosting.Agents;
 
 namespace FlameEdge.Tests.Control.Fleet;
 

@@ -1,7 +1,7 @@
+using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
-using FlameEdge.Hosting.Agents;
 
 namespace FlameEdge.Tests.Control.Jobs;
 

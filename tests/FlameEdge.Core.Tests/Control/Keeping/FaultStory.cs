@@ -1,9 +1,9 @@
 using System.Text.Json;
+using FlameEdge.Agent;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Federated;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Simulation;

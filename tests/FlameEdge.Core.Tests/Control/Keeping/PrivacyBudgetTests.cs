@@ -1,7 +1,7 @@
 using System.Text;
+using FlameEdge.Agent;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Federated.Privacy;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Simulation;
 using FlameEdge.Topology;

@@ -6,7 +6,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Tests.Control.Jobs;
 using FlameEdge.Topology;
-using AgentText = FlameEdge.Hosting.Agents.JobText;
+using AgentText = FlameEdge.Agent.JobText;
 
 namespace FlameEdge.Tests.Control.Slices;
 

@@ -1,15 +1,15 @@
 using System.Globalization;
+using FlameEdge.Agent;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Federated;
 using FlameEdge.Hosting;
-using FlameEdge.Hosting.Agents;
 using FlameEdge.Models.Loading;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Simulation;
+using FlameEdge.Tests.Agent;
 using FlameEdge.Tests.Control.Jobs;
-using FlameEdge.Tests.Hosting.Agents;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Slices;
