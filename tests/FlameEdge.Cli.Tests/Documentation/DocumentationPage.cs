@@ -33,6 +33,7 @@ internal sealed partial class DocumentationPage
                 "README.md",
                 "CHANGELOG.md",
                 "SECURITY.md",
+                "src/README.md",
                 .. s_folders
                     .SelectMany(folder =>
                         Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories)
