@@ -66,6 +66,10 @@ public sealed partial record Outcome(int Code, string Output, string Error)
         var files = Directory.Exists(folder)
             ? Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(folder, path)).ToList()
             : [];
+        Assert.True(
+            !files.Contains("job.yaml") || Directory.Exists(Path.Combine(folder, "state")),
+            "a run that has not begun has saved its job"
+        );
         Assert.DoesNotContain(files, file =>
             !file.StartsWith("state", StringComparison.Ordinal) && file is not ("events.jsonl" or "job.yaml")
         );

@@ -84,6 +84,18 @@ public sealed class RightsFileTests : IDisposable
         Assert.DoesNotContain("removed", report, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--any-job")]
+    [InlineData("job.yaml")]
+    public async Task The_arguments_that_0_5_0_needed_are_refused_by_name(string argument)
+    {
+        var run = await Outcome.OfAsync("topology", "acl", "--broker-type", "mosquitto", "--agents", "mill-1", argument);
+
+        Assert.NotEqual(ExitCode.Ok, run.Code);
+        Assert.Contains(argument, run.Error, StringComparison.Ordinal);
+        Assert.Empty(run.Output);
+    }
+
     [Fact]
     public async Task A_new_user_of_HiveMQ_is_locked_so_that_the_file_stays_valid()
     {

@@ -34,11 +34,11 @@ public sealed class HonestScoreTests : IDisposable
     }
 
     [Fact]
-    public async Task A_run_with_the_job_of_a_release_resumes_with_its_own_rows_and_rounds()
+    public async Task A_run_resumes_with_its_own_rows_and_rounds()
     {
         await _files.LearnAsync([.. Runs(4), "--set", "datasets.files.holdOut=20%", "--set", "rounds={ count: 3 }"]);
 
-        await _files.LearnAsync([.. Runs(4), "--resume"]);
+        await _files.LearnAsync([.. Runs(4), "--resume", "--set", "rounds.count=8"]);
 
         Assert.True(Result.Rounds[^1] is { Round: 8, EvaluationRows: 48, BestRound: null });
     }
@@ -127,7 +127,7 @@ public sealed class HonestScoreTests : IDisposable
     {
         await _files.LearnAsync([.. Lives(), "--set", "datasets.files.holdOut=20%", "--set", "rounds.count=3"]);
 
-        await _files.LearnAsync([.. Lives(), "--resume"]);
+        await _files.LearnAsync([.. Lives(), "--resume", "--set", "rounds.count=8"]);
 
         Assert.Equal(42, Result.Rounds[^1].EvaluationRows);
         Assert.Contains(

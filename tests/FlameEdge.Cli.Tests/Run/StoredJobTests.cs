@@ -35,7 +35,7 @@ public sealed class StoredJobTests : IDisposable
         await RunAsync(JobFile(), "--set", "optimizer=fedadam", "--set", "rate=2.5e-1", "--set", "seed=7");
 
         await _files.AssertJobRepeatsAsync();
-        Assert.Contains("learningRate: 2.5e-1", await File.ReadAllTextAsync(_files.Job, Token), StringComparison.Ordinal);
+        Assert.Contains("learningRate: \"2.5e-1\"", await File.ReadAllTextAsync(_files.Job, Token), StringComparison.Ordinal);
     }
 
     [Fact]

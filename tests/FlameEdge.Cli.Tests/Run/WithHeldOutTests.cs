@@ -46,7 +46,7 @@ public sealed class WithHeldOutTests : IDisposable
     {
         await RunAsync("--set", "rounds.count=8");
 
-        var resumed = await RunAsync("--resume");
+        var resumed = await RunAsync("--resume", "--set", "rounds.count=200");
 
         Assert.All(resumed.Rounds, static round => Assert.Equal(2 * Learned, round.Samples));
         Assert.DoesNotContain("withHeldOut", File.ReadAllText(_files.Job), StringComparison.Ordinal);

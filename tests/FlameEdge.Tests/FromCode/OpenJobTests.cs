@@ -133,7 +133,7 @@ public sealed class OpenJobTests : IDisposable
 
         using var result = await RunAsync(isSet ? job with { Optimizer = new() } : job);
 
-        Assert.Equal(isSet, LastRound() <= 20);
+        Assert.Equal(isSet, TakesWholeEpochs());
     }
 
     [Theory]
@@ -150,7 +150,7 @@ public sealed class OpenJobTests : IDisposable
 
         using var result = await RunAsync(FlameEdgeJob.FromRows(sites, "State", new() { Model = new() { Kind = "mlp" } }));
 
-        Assert.Equal(isUsual, LastRound() <= 20);
+        Assert.Equal(isUsual, TakesWholeEpochs());
     }
 
     [Theory]
@@ -207,6 +207,9 @@ public sealed class OpenJobTests : IDisposable
         await using var state = LiteDbStateStore.Open(Path.Combine(_folder["out"], "state"), NullLogger.Instance);
         await state.CommitAsync([new("run", "job", null, IsManifest: true)], Token);
     }
+
+    // Whole epochs end by round 20. Single steps stop only after 20 rounds without a gain, so never before round 21.
+    private bool TakesWholeEpochs() => LastRound() <= 20;
 
     private int LastRound() => JobResult.Read(Path.Combine(_folder["out"], "result.json")).Rounds[^1].Round;
 
