@@ -1,10 +1,12 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using FlameEdge.Cli.Tests;
+using FlameEdge.Cli.Tests.Run;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Cli.Tests.Run;
+namespace FlameEdge.Scenarios.Planning;
 
 /// <summary>The same tables give the same job through <c>run</c>, <c>job validate</c>, <c>FromCsv</c> and <c>FromRows</c>.</summary>
 [Trait("group", "all")]

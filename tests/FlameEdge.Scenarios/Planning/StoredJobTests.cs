@@ -1,9 +1,11 @@
+using FlameEdge.Cli.Tests;
+using FlameEdge.Cli.Tests.Run;
 using FlameEdge.LiteDb;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace FlameEdge.Cli.Tests.Run;
+namespace FlameEdge.Scenarios.Planning;
 
 /// <summary>Each run stores its job, and resumes from it.</summary>
 [Trait("group", "all")]
