@@ -121,7 +121,7 @@ internal static class RunVerb
         var progressOutput = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
         var show = parts.Tool?.Live(progressOutput, streams.Error, request, plan) ?? (work => work(new LineProgress(progressOutput, plan)));
-        request = request with { JobSaved = file => made?.Show(progressOutput, file) };
+        request = request with { JobSaved = file => ShowJob(progressOutput, made, file) };
         var results = await new JobRun(request, plan, parts, loggers, progressOutput).RunAsync(show, cancellationToken);
         if (results.Results.Count > 0)
         {
@@ -139,6 +139,16 @@ internal static class RunVerb
         }
 
         return ExitCode.Ok;
+    }
+
+    // The saved job of a job file needs a line only if it is not where people look for it.
+    private static void ShowJob(TextWriter output, IMadeJob? made, string? file)
+    {
+        made?.Show(output, file);
+        if (made is null && file is not null && Path.GetFileName(file) != "job.yaml")
+        {
+            output.WriteLine($"This run's job, with its settings, is saved as {file}");
+        }
     }
 
     private static void WriteSites(RunResults results, RunRequest request, JobPlan plan, HostParts parts, TextWriter output)

@@ -34,7 +34,8 @@ internal sealed class DataJob(IDataJobMaker maker, JobSettings settings, ILogger
     )
     {
         if (
-            SavedJob.Read(folder) is not { } text
+            SavedJob.LatestIn(folder) is not { } saved
+            || File.ReadAllText(saved) is not { } text
             || resumed.TryRead(text) is not { } job
             || JobFingerprint.Of(Expansion.Expand(job)) != run.Fingerprint
         )

@@ -37,9 +37,9 @@ internal sealed class ResumedJob(PlanRequest request, JobSettings settings, stri
             throw Refusal($"it began with {difference}");
         }
 
-        if (!settings.IsSet("data", "datasets.*.devices", "datasets.*.path") && !new StoredPaths(request, job).TryMove(tree))
+        if (!settings.IsSet("data", "datasets.*.devices", "datasets.*.path") && new StoredPaths(request, job).Move(tree) is { } files)
         {
-            throw Refusal("it began with other files");
+            throw Refusal($"it began with other files: {files}");
         }
 
         SpecOverride[] model = request.ModelFile?.Spec.Path is { } path

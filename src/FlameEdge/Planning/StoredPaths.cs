@@ -12,28 +12,44 @@ internal sealed class StoredPaths(PlanRequest request, JobSpec stored)
         .. stored.Datasets.Values.SelectMany(static one => one.Source?.Paths ?? []).Distinct(StringComparer.Ordinal),
     ];
 
-    /// <summary>Sets the job's parameter <c>data</c> to the present folder. False if the request names other data.</summary>
-    public bool TryMove(SpecMapping tree)
+    private readonly HashSet<string> _requested = request.Paths.ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>Sets the job's parameter <c>data</c> to the present folder.</summary>
+    /// <returns>How the request's data differ from the job's; null if they do not.</returns>
+    public string? Move(SpecMapping tree)
     {
-        if (AreRequested(_stored))
+        var paths = _stored;
+        if (Array.Find(paths, path => RequestedOf(path) is null) is { } missing)
         {
-            return true;
-        }
+            if (
+                tree["parameters"] is not SpecMapping parameters
+                || parameters["data"] is not SpecScalar data
+                || FindMove(data.Text) is not var (former, present)
+            )
+            {
+                return $"{missing} is not among these";
+            }
 
-        if (tree["parameters"] is not SpecMapping parameters || parameters["data"] is not SpecScalar data)
-        {
-            return false;
-        }
-
-        // The job may name folders below those of the request, so each folder above its own may be the one that has moved.
-        var present = DeviceFiles.Of(request.Paths).Folder;
-        foreach (var former in Upwards(data.Text).Where(former => AreRequested(_stored.Select(path => Moved(path, former, present)))))
-        {
             parameters.Set(new(tree.Position, "data"), new SpecScalar(tree.Position, Moved(data.Text, former, present)));
-            return true;
+            paths = Array.ConvertAll(paths, path => Moved(path, former, present));
         }
 
-        return false;
+        var used = paths.Select(RequestedOf).ToHashSet(StringComparer.Ordinal);
+        if (request.Paths.Where(path => !used.Contains(path) && !HasNoRows(path)).ToList() is not [_, ..] others)
+        {
+            return null;
+        }
+
+        var added = ShortList.Of(others, most: 3);
+
+        // The trainers of merged files stay the same, so the run can go on beside a logger that adds files.
+        if (stored.Datasets.Values.Any(one => one.Id != stored.Evaluation && one.Source is { Paths.Count: > 1 }))
+        {
+            request.Note($"left out {added}: the run has begun with other files");
+            return null;
+        }
+
+        return $"it did not have {added}";
     }
 
     private static string Moved(string path, string former, string present) =>
@@ -47,12 +63,31 @@ internal sealed class StoredPaths(PlanRequest request, JobSpec stored)
         }
     }
 
-    private bool AreRequested(IEnumerable<string> paths)
+    // The job may name folders below those of the request, so each folder above its own may be the one that has moved.
+    private (string Former, string Present)? FindMove(string data)
     {
-        var requested = request.Paths.ToHashSet(StringComparer.Ordinal);
-        var used = paths.Select(path => Upwards(path).FirstOrDefault(requested.Contains)).ToHashSet(StringComparer.Ordinal);
-        return !used.Contains(null) && requested.Where(path => !used.Contains(path)).All(HasNoRows);
+        string[] folders =
+        [
+            DeviceFiles.Of(request.Paths).Folder,
+            .. request.Paths is [var only] && Directory.Exists(only) ? [only] : Array.Empty<string>(),
+        ];
+        var hasFiles = request.Tables.All(static table => table.Source.Code is null);
+        foreach (var (former, present) in folders.SelectMany(present => Upwards(data).Select(former => (former, present))))
+        {
+            if (
+                _stored
+                    .Select(path => Moved(path, former, present))
+                    .All(path => RequestedOf(path) is not null && (!hasFiles || Path.Exists(path)))
+            )
+            {
+                return (former, present);
+            }
+        }
+
+        return null;
     }
+
+    private string? RequestedOf(string path) => Upwards(path).FirstOrDefault(_requested.Contains);
 
     // The planner has left such a table out.
     private bool HasNoRows(string path)

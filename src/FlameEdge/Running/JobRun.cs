@@ -62,17 +62,18 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         };
 
         // A replay may find that only the saved job gives the recorded models, so it replaces that job last.
-        var savesFirst = request is { Replay: null } or { Job.File: null };
-        if (savesFirst)
+        var saved = new SavedJob(request, output);
+        if (_replay is null)
         {
-            SavedJob.Save(request, output);
+            saved.Write();
         }
 
+        request.JobSaved?.Invoke(saved.FilePath);
         await show(progress => RunWorkersAsync(folder, fleet, memory, loops, results, progress, cancellationToken));
         results.DeleteFormer();
-        if (!savesFirst)
+        if (_replay is not null)
         {
-            SavedJob.Save(request, output);
+            saved.Write();
         }
 
         foreach (var note in results.Notes)

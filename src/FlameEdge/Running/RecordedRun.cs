@@ -59,7 +59,7 @@ internal static class RecordedRun
 
     // Earlier releases have not saved the job.
     private static string RemedyOf(string path) =>
-        Path.Join(Path.GetDirectoryName(path), "job.yaml") is var saved && File.Exists(saved)
+        SavedJob.LatestIn(Path.GetDirectoryName(path) ?? string.Empty) is { } saved
             ? $"Replay with the job that it has saved, {saved}, on the same data and with another --out"
             : "Replay with its job file, its --set options and its data, and with another --out";
 }

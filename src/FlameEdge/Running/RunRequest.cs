@@ -37,8 +37,8 @@ internal sealed record RunRequest
     /// <summary>The job to store; null if it has no text.</summary>
     public StoredJob? Job { get; init; }
 
-    /// <summary>Gets the path under which the job is saved beside the results.</summary>
-    public Action<string>? JobSaved { get; init; }
+    /// <summary>Gets the path under which the job is saved beside the results, or null if it is not.</summary>
+    public Action<string?>? JobSaved { get; init; }
 
     /// <summary>Gives the planner's doubts about a model that was learned from such data; null if it has none.</summary>
     public Func<DataDescription?, IEnumerable<string>>? Doubts => Job is null ? null : Job.DoubtsAbout;

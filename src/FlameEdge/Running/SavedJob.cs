@@ -8,16 +8,22 @@ using FlameEdge.State;
 namespace FlameEdge.Running;
 
 /// <summary>Saves a job beside the results. It never replaces a job that a person wrote or edited.</summary>
-internal static class SavedJob
+internal sealed class SavedJob
 {
     private const string Mark = "# 'flame-edge run --label' replaces this file only while it is unchanged. Checksum: ";
     private const int ChecksumDigits = 8;
     private const int MaxFiles = 1000;
 
-    /// <summary>Saves the job of a run that has claimed its folder, and deletes the jobs that earlier runs have saved there.</summary>
+    // A command that is given their folder would read job.yaml in place of these.
+    private static readonly string[] s_otherJobs = ["job.yml", "job.json"];
+
+    private readonly string? _text;
+    private readonly List<string> _former = [];
+
+    /// <summary>Chooses the file for the job of a run that has claimed its folder.</summary>
     /// <param name="notes">Gets a line for each edited job that a planned run does not use.</param>
-    /// <exception cref="StateException">The folder cannot be written.</exception>
-    public static void Save(RunRequest request, TextWriter notes)
+    /// <exception cref="StateException">All names are taken.</exception>
+    public SavedJob(RunRequest request, TextWriter notes)
     {
         var job = request.Job;
         if (request.IsResume && job is not { IsComplete: true })
@@ -26,39 +32,48 @@ internal static class SavedJob
         }
 
         var paths = PathsIn(request.Out).ToList();
-        var own = paths.FindAll(path => Path.GetFullPath(path) != job?.File && IsUnchanged(path));
+        _former = paths.FindAll(path => Path.GetFullPath(path) != job?.File && IsUnchanged(path));
         var isSaved = job is { Settings: [], Encoding: null } && paths.Exists(path => Path.GetFullPath(path) == job.File);
-        var saved =
-            job is { IsComplete: true, Text: { } text } && !isSaved
-                ? Write(request.Out, text, own, job.File is null ? notes : TextWriter.Null)
-                : null;
-        foreach (var path in own.Where(path => path != saved).Select(Path.GetFullPath))
+        if (job is { IsComplete: true } && !isSaved)
+        {
+            _text = job.Text;
+            FilePath = FreePathIn(request.Out, job.File is null ? notes : TextWriter.Null);
+        }
+    }
+
+    /// <summary><c>job.yaml</c>, or <c>job-2.yaml</c> and so on if that name is taken; null if no job is saved.</summary>
+    public string? FilePath { get; }
+
+    /// <summary>The path of the job that was saved last, or else of the last one that a person has edited; null without any.</summary>
+    public static string? LatestIn(string folder)
+    {
+        var paths = PathsIn(folder).ToList();
+        return paths.Where(IsUnchanged).MaxBy(File.GetLastWriteTimeUtc) ?? paths.FindLast(IsReadable);
+    }
+
+    /// <summary>Writes the job, and deletes those that earlier runs have saved in its folder.</summary>
+    /// <exception cref="StateException">The folder cannot be written.</exception>
+    public void Write()
+    {
+        if (FilePath is not null && _text is not null)
+        {
+            DurableFile.Write(Path.GetFullPath(FilePath), new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(WithChecksum(_text))));
+        }
+
+        foreach (var path in _former.Where(path => path != FilePath).Select(Path.GetFullPath))
         {
             DurableFile.Change(path, () => BusyFile.Delete(path));
         }
-
-        if (saved is not null)
-        {
-            request.JobSaved?.Invoke(saved);
-        }
     }
 
-    /// <summary>The text of the job that was saved last; null if the folder has none.</summary>
-    public static string? Read(string folder)
+    private string FreePathIn(string folder, TextWriter notes)
     {
-        var paths = PathsIn(folder).ToList();
-        return (paths.Find(IsUnchanged) ?? paths.FindLast(IsReadable)) is { } path ? File.ReadAllText(path) : null;
-    }
-
-    // Writes job.yaml, or job-2.yaml and so on if that name is taken.
-    private static string Write(string folder, string text, List<string> replaceable, TextWriter notes)
-    {
-        for (var number = 1; number <= MaxFiles; number++)
+        var hasOtherJob = Array.Exists(s_otherJobs, name => File.Exists(Path.Combine(folder, name)));
+        for (var number = hasOtherJob ? 2 : 1; number <= MaxFiles; number++)
         {
             var path = PathOf(folder, number);
-            if (!Path.Exists(path) || replaceable.Contains(path))
+            if (!Path.Exists(path) || _former.Contains(path))
             {
-                DurableFile.Write(Path.GetFullPath(path), new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(WithChecksum(text))));
                 return path;
             }
 
@@ -68,7 +83,7 @@ internal static class SavedJob
         throw new StateException($"{folder} contains {MaxFiles} jobs already; choose another folder with --out");
     }
 
-    // A run of job-2.yaml deletes job.yaml, so the first name may be free.
+    // The first name may be free although the second is taken.
     private static IEnumerable<string> PathsIn(string folder) =>
         Enumerable
             .Range(1, MaxFiles)

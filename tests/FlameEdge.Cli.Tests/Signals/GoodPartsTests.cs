@@ -64,6 +64,18 @@ public sealed class GoodPartsTests : IDisposable
     }
 
     [Fact]
+    public async Task A_run_resumes_after_the_folder_of_its_good_parts_was_renamed()
+    {
+        _sites.Write("site/train/ok/1.wav", new WavBytes().Of(_sites.Tone(isWorn: false, 20 * 1024)));
+        await _sites.RunAsync(_sites["site"], "--predict", "input", "--set", "rounds.count=1");
+        Directory.Move(_sites["site"], _sites["renamed"]);
+
+        await _sites.RunAsync(_sites["renamed"], "--predict", "input", "--set", "rounds.count=2", "--resume");
+
+        Assert.Equal(2, (int?)_sites.LastRound["round"]);
+    }
+
+    [Fact]
     public async Task A_run_of_all_folders_resumes_with_them_also_without_the_option()
     {
         _sites.Pictures("site", 20);

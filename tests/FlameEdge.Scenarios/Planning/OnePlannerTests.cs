@@ -131,6 +131,17 @@ public sealed partial class OnePlannerTests : IDisposable
         Assert.Contains("RowsJobOptions.PredictsNumbers = true", refusal.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Rows_of_one_class_are_learned_only_if_the_program_names_more()
+    {
+        var rows = RowsOf(Sites(1, "x,y", static (_, row) => $"{X(0, row)},ok"));
+
+        var result = await RunAsync(FlameEdgeJob.FromRows(rows, "y", new() { Classes = { "ok", "worn" } }));
+
+        Assert.Equal(["ok", "worn"], ClassesOf(result));
+        await Assert.ThrowsAsync<DatasetException>(() => RunAsync(FlameEdgeJob.FromRows(rows, "y")));
+    }
+
     [Theory]
     [InlineData("datasets")]
     [InlineData("workers")]

@@ -195,6 +195,68 @@ public sealed class StoredJobTests : IDisposable
         Assert.Contains(result.Doubts, static doubt => doubt.Contains("rests on only 2 files", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("job.json")]
+    [InlineData("job.yml")]
+    public async Task The_saved_job_does_not_hide_the_users_job_in_the_same_folder(string name)
+    {
+        var json = await Outcome.OfAsync("job", "json", JobFile(), "--set", $"logs={_files["data"]}");
+        _files.Write($"out/{name}", json.Output);
+        await RunAsync(_files.Out, "--set", "rounds.count=1");
+
+        await RunAsync(_files.Out);
+
+        Assert.Equal(2, Result.Rounds.Count);
+    }
+
+    [Fact]
+    public async Task A_failed_replay_of_data_files_leaves_the_saved_job_too()
+    {
+        string[] command = [_files.Press("a.csv"), "--label", "state", "--set", "model.kind=mlp", "--set", "rounds.count=2"];
+        await RunAsync(command);
+        string[] replay = ["--replay", Path.Combine(_files.Out, "result.json")];
+
+        var other = await Outcome.OfAsync(["run", .. command, "--set", "seed=5", "--out", _files.Out, .. replay]);
+        await RunAsync([_files.Job, .. replay]);
+
+        Assert.Contains(_files.Job, other.LastLine, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Trees_of_a_program_with_held_out_files_resume_with_other_rounds()
+    {
+        var job = FlameEdgeJob.FromCsv(Runs("data"), "state");
+        var options = new FlameEdgeJobOptions { Folder = _files.Out, Simulate = true };
+        (await FlameEdgeJob.RunAsync(job, options, cancellationToken: Token)).Dispose();
+        var model = Result.Model;
+        options.Resume = true;
+
+        using var result = await FlameEdgeJob.RunAsync(
+            job with
+            {
+                Rounds = job.Rounds with { Count = 200 },
+            },
+            options,
+            cancellationToken: Token
+        );
+
+        Assert.Equal(model, result.Record.Model);
+    }
+
+    [Theory]
+    [InlineData(20, false)]
+    [InlineData(21, true)]
+    public async Task A_new_file_is_named_and_only_merged_files_resume_without_it(int files, bool resumes)
+    {
+        await _files.LearnAsync([.. Enumerable.Range(0, files).Select(at => _files.Press($"data/{at}.csv")), "--label", "state"]);
+        var added = _files.Press("data/new.csv");
+
+        var run = await _files.RunAsync(_files["data"], "--label", "state", "--resume");
+
+        Assert.Equal(resumes, run.Code == ExitCode.Ok);
+        Assert.Contains(added, run.Error, StringComparison.Ordinal);
+    }
+
     // Release 0.6.0 left the same state, without this document.
     private async Task ForgetJobAsync()
     {

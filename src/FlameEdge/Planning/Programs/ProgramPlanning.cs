@@ -54,8 +54,11 @@ internal sealed class ProgramPlanning(ProgramJob program, JobSpec job, bool name
             return (EarlierRun.JobOf(program, job, run), null);
         }
 
-        var settings = _settings with { Overrides = [.. _settings.Overrides, .. program.ModelValues()] };
-        return Ready(new ResumedJob(request, settings, folder, FolderRemedies.OfPrograms) { NamesKind = true }.Of(stored));
+        // The stored job has its number of trees, whatever the number of rounds is now.
+        var settings = _settings with { Overrides = [.. program.Settings.Overrides, .. program.ModelValues()] };
+        return Ready(
+            new ResumedJob(request with { Note = log }, settings, folder, FolderRemedies.OfPrograms) { NamesKind = true }.Of(stored)
+        );
     }
 
     // A job file cannot hold rows from code, or the changes of a program.

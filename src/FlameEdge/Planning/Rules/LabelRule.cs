@@ -64,7 +64,10 @@ internal sealed class LabelRule : IPlanRule
     private static void LearnClasses(PlanDraft draft, ColumnValues label, bool isFound)
     {
         var classes = label.Classes;
-        if (FaultOf(label, classes, isFound, draft.Request.AssumesClasses) is { } fault)
+
+        // A job that names its classes may begin with rows of only one.
+        var namesOthers = classes.Length == 1 && draft.TryReadSource() is { ClassNames.Count: > 1 };
+        if (!namesOthers && FaultOf(label, classes, isFound, draft.Request.AssumesClasses) is { } fault)
         {
             throw Refusal(draft, label, fault);
         }
