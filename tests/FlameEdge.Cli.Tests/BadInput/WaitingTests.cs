@@ -1,5 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Rounds;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.BadInput;
 
@@ -48,6 +49,8 @@ public class WaitingTests
         var resumed = await RunAsync(
             bench,
             "--resume",
+            "--set",
+            LongRounds.Setting,
             "--set",
             "rounds.maxFailures=2",
             "--set",
