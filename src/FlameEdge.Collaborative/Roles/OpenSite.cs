@@ -39,7 +39,7 @@ internal sealed class OpenSite : IAsyncDisposable
         };
     }
 
-    /// <summary>True if the site learns no further batch of its own accord.</summary>
+    /// <summary>True if the site has finished, the job has ended, or the site is a follower that has begun its batches.</summary>
     public bool HasLearned => IsFinished || _messages.IsOver || (IsFollower && Batch >= 0);
 
     private long Index => _site.Batches;
