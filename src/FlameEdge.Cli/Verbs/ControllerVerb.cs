@@ -55,8 +55,13 @@ internal static class ControllerVerb
         {
             Description = "copy the state of the active controller, and take over when that one is silent for 10 s",
         };
+        var takeOver = new Option<bool>("--take-over")
+        {
+            Description = "if a controller with a newer state is silent for 10 s, discard that state and go on with this one's",
+        };
         verb.Add(name);
         verb.Add(standby);
+        verb.Add(takeOver);
         verb.Add(folder);
         verb.Add(policy);
         verb.Add(authority);
@@ -72,6 +77,7 @@ internal static class ControllerVerb
                     {
                         Name = parsed.GetRequiredValue(name),
                         IsStandby = parsed.GetValue(standby),
+                        TakeOver = parsed.GetValue(takeOver),
                         State = parsed.GetRequiredValue(folder),
                         Policy = parsed.GetValue(policy),
                         NotifyFile = parsed.GetValue(notify),

@@ -15,6 +15,12 @@ public sealed class ControllerOptions
     /// <summary>True to copy the state of the active controller, and to take over when that one is silent for 10 s.</summary>
     public bool IsStandby { get; set; }
 
+    /// <summary>
+    /// True to take over although another controller has a newer state, if no controller answers for 10 s. The jobs and models that only
+    /// the newer state has are lost. Set it for one start. By default, the controller waits for the one with the newer state.
+    /// </summary>
+    public bool TakeOver { get; set; }
+
     /// <summary>Folder in which the controller stores its jobs.</summary>
     public string State { get; set; } = "controller-state";
 

@@ -112,6 +112,7 @@ public sealed class ReturningControllerTests : IDisposable
     [Theory]
     [InlineData(false, -3)]
     [InlineData(false, 3)]
+    [InlineData(false, -60)]
     [InlineData(true, -3)]
     public Task After_a_power_cut_the_controller_with_the_newer_state_takes_over(bool isFormerStandby, int leadOfNewer)
     {
@@ -176,7 +177,7 @@ public sealed class ReturningControllerTests : IDisposable
     [Theory]
     [InlineData(true, "b")]
     [InlineData(false, "a")]
-    public Task A_former_controller_becomes_the_standby_of_its_successor_if_that_one_answers(bool isAnswering, string active)
+    public Task With_take_over_a_former_controller_replaces_only_a_successor_that_does_not_answer(bool isAnswering, string active)
     {
         return _clock.RunAsync(WithBrokerAsync(PlayAsync));
 
@@ -185,7 +186,7 @@ public sealed class ReturningControllerTests : IDisposable
             await using var second = await SucceedAsync();
             await (isAnswering ? default : second.DisposeAsync());
 
-            await using var again = Controller("a", isStandby: false);
+            await using var again = Controller("a", isStandby: false, takeOver: true);
             await PassAsync(25);
 
             ControllerBirth?[] births = [await BirthAsync("a"), await BirthAsync("b")];
@@ -261,7 +262,7 @@ public sealed class ReturningControllerTests : IDisposable
         });
 
     // A group can be disposed twice.
-    private TaskGroup Controller(string name, bool isStandby)
+    private TaskGroup Controller(string name, bool isStandby, bool takeOver = false)
     {
         var run = new TaskGroup(error => _log.WriteLine(error));
         run.AddOnPool(async token =>
@@ -271,6 +272,7 @@ public sealed class ReturningControllerTests : IDisposable
             {
                 Name = name,
                 IsStandby = isStandby,
+                TakeOver = takeOver,
                 State = _folder[name],
             };
             await new ControllerService(Mqtt(), options, loggers, _clock).RunAsync(

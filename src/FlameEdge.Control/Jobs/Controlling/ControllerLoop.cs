@@ -102,6 +102,9 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _listener.Start();
         await new StandbyWait(_parts, _channels).RunAsync(cancellationToken);
         _parts.Options.HasSuccessor = false;
+
+        // The permission does not cover a later successor.
+        _parts.Options.TakeOver = false;
         await LoadAsync(cancellationToken);
         Core.Intake.EndStandby(Inbox.Now);
     }

@@ -68,6 +68,9 @@ internal sealed class FleetListener
 
         _work.StartVital(WatchAliveAsync);
         _work.StartVital(_posts.RunAsync);
+        var births = new ActiveBirths(_parts);
+        _work.Start("the birth message of the default controller", births.ReadDefaultAsync);
+        _work.Start("the birth message of the active controller", births.ReadNamedAsync);
     }
 
     /// <summary>Sends the echo, the listing and the repeats that are due after a review, and subscribes to the monitors' reports.</summary>

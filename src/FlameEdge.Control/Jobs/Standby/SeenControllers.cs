@@ -50,6 +50,9 @@ internal sealed class SeenControllers(ControllerOptions options)
             && (birth.CopyEpoch ?? birth.Epoch) >= (birth.Controller == writer ? epoch : epoch + 1)
         );
 
+    /// <summary>True if a birth message of that controller has arrived.</summary>
+    public bool Knows(string name) => _births.ContainsKey(name);
+
     /// <summary>Records a birth message whose sender has been checked.</summary>
     public void Take(ControllerBirth birth, TimeSpan now)
     {

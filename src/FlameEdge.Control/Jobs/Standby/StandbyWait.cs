@@ -61,14 +61,15 @@ internal sealed class StandbyWait
             _fetcher.Want(Others.Active?.Copy);
             if (Others.IsActiveSilent(Now) && !IsNewerStandbyPresent)
             {
-                if (HasNewestState || IsSuccessorGone)
+                if (HasNewestState || MayDiscardNewerState)
                 {
                     return true;
                 }
 
+                var owner = (Successor ?? Others.Active) is { } known ? $"controller '{known.Controller}'" : "the controller that has it";
                 Report(
                     "no controller answers this standby, but it does not take over: it has no copy of the newest state. "
-                        + "Start or upgrade the former controller, or start this one without --standby to go on with what it has"
+                        + $"Start or upgrade {owner}. If that state is lost, start this one once with --take-over (TakeOver in a host)"
                 );
             }
             else if (Others.Active is { Protocol: not Protocol.Number } other)
@@ -89,15 +90,18 @@ internal sealed class StandbyWait
 
     // A standby with an empty folder must not take over if any epoch exists, even one that only agents report.
     private bool HasNewestState =>
-        _copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven)
+        (_copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven) && Successor is null)
         || (Others.Active is { } active && active.Controller == _fetcher.Source && active.Epoch >= _parts.Core.Claims.Proven);
+
+    // A successor that has restarted as a standby claims no epoch, so only its birth message may show its newer state.
+    private ControllerBirth? Successor => Others.SuccessorsOf(_copy.Origin, _copy.Epoch, writer: null).FirstOrDefault();
 
     // After a power cut, the controller with the newest state starts as a standby too.
     private bool IsNewerStandbyPresent =>
         Others.SuccessorsOf(_copy.Origin, _copy.Epoch, _fetcher.Source ?? _copy.Writer).Any(other => Others.IsPresent(other, Now));
 
-    // A start without --standby is how people go on with an older state when the newer one is lost.
-    private bool IsSuccessorGone => !_parts.Options.IsStandby && !Others.HasActiveAnswered;
+    // Only a person can know that the newer state is lost. An answer of an active controller shows that it is not.
+    private bool MayDiscardNewerState => _parts.Options.TakeOver && !Others.HasActiveAnswered;
 
     private async Task ReadAsync(CancellationToken cancellationToken)
     {

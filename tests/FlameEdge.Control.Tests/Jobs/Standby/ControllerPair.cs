@@ -30,17 +30,17 @@ internal sealed class ControllerPair : IAsyncDisposable
     public Dictionary<string, MemoryStateStore> States { get; } = [];
 
     /// <summary>Starts a controller with the state that it had, and waits for a line of the log.</summary>
-    public async Task<Controller> StartAsync(string name, bool isStandby, string until)
+    public Task<Controller> StartAsync(string name, bool isStandby, string until) =>
+        StartAsync(new() { Name = name, IsStandby = isStandby }, Board, until);
+
+    /// <inheritdoc cref="StartAsync(string, bool, string)"/>
+    public async Task<Controller> StartAsync(ControllerOptions options, IBulletin board, string until)
     {
-        var options = new ControllerOptions
-        {
-            Name = name,
-            IsStandby = isStandby,
-            Session = $"s{_sessions++}",
-        };
+        var name = options.Name;
+        options.Session = $"s{_sessions++}";
         States.TryAdd(name, new());
         var controller = new Controller(
-            Board,
+            board,
             new MemoryChannelBackend(_hub),
             States[name],
             options,
@@ -74,13 +74,13 @@ internal sealed class ControllerPair : IAsyncDisposable
         }
     }
 
-    /// <summary>Submits the job <c>demo</c>, and returns the answer of <c>a</c>.</summary>
-    public async Task<JobStatus> SubmitAsync()
+    /// <summary>Submits the job <c>demo</c>, and returns the answer of the active controller.</summary>
+    public async Task<JobStatus> SubmitAsync(string active = "a")
     {
         var wish = Encoding.UTF8.GetBytes($$"""{"state":"running","request":"r1","text":{{ScriptedFleet.Job()}}}""");
         await Board.PostAsync(BulletinTopic.OfJob(new("demo"), new("operator"), BulletinKind.Desired), wish, CancellationToken.None);
-        await UntilAsync(() => StatusOf("a") is not null);
-        return Board.Posted.Where(static notice => notice.Topic == TopicOf("a")).Select(Read).First()!;
+        await UntilAsync(() => StatusOf(active) is not null);
+        return Board.Posted.Where(notice => notice.Topic == TopicOf(active)).Select(Read).First()!;
     }
 
     /// <summary>What a controller shows of the job <c>demo</c>; null for nothing.</summary>
