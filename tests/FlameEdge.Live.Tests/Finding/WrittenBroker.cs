@@ -22,7 +22,7 @@ internal sealed partial class WrittenBroker(string files)
             .Select(static line => line.Split('\t')),
     ];
 
-    public static string Folder => Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.Core.Tests/Telemetry/Finding/Brokers");
+    public static string Folder => Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.Live.Tests/Finding/Brokers");
 
     /// <summary>Texts such as <c>attic: heat</c>.</summary>
     public IEnumerable<string> Expected =>
