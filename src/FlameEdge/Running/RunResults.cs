@@ -88,9 +88,7 @@ internal sealed class RunResults(
         // Text lines are not part of the results.
     }
 
-    /// <summary>
-    /// Deletes the results of the former run. That waits for this run's first round or result, so that a typo does not cost a model.
-    /// </summary>
+    /// <summary>Deletes the results of the former run. That waits for this run's first result, so that a stop costs no model.</summary>
     public void DeleteFormer()
     {
         lock (_gate)
@@ -102,7 +100,10 @@ internal sealed class RunResults(
         }
     }
 
-    public void RoundEnded(WorkerId worker, RoundResult round) => DeleteFormer();
+    public void RoundEnded(WorkerId worker, RoundResult round)
+    {
+        // The rounds come with the job's end.
+    }
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {

@@ -119,15 +119,16 @@ public sealed class FormerResultTests : IDisposable
     }
 
     [Fact]
-    public async Task A_replay_that_fails_later_leaves_the_recorded_result_and_no_other()
+    public async Task A_run_that_ends_after_some_rounds_without_a_result_leaves_the_former_model()
     {
         await _plant.CompleteAsync("--set", "optimizer={ kind: fedavgm, momentum: 0.9, rate: 1 }");
+        var model = File.ReadAllBytes(_plant["out/predictor.onnx"]);
 
         var replay = await _plant.RunAsync("--replay", _plant["out/result.json"]);
 
         Assert.StartsWith("round 2 ", replay.LastLine, StringComparison.Ordinal);
         Assert.Contains("result.json", _plant.FilesIn("out"));
-        Assert.DoesNotContain("predictor.onnx", _plant.FilesIn("out"));
+        Assert.Equal(model, File.ReadAllBytes(_plant["out/predictor.onnx"]));
     }
 
     [Theory]
