@@ -31,7 +31,7 @@ service-figures     service    release      Memory and writes of the native watc
 service-image       service    release      Builds the image, and runs two containers on one volume
 sites-released      released   release      Stored Canoe sites of each release go on, and one borrows from the other
 storage-figures     fleet      release      How often a small update waits for the disk
-upgrade             upgrade    release      A fleet of the last release is upgraded during jobs and an alarm, in two orders, and secured with a bridge
+upgrade             upgrade    release      A fleet of the last release is upgraded during a job and an alarm, in two orders, and secured with a bridge
 workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
 certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      weekly       Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
@@ -55,7 +55,7 @@ service-guest       service    weekly       The packages under systemd in a gues
 steady-pauses       steady     weekly       The tests with sockets and processes, with random pauses of up to 3 s and beside busy loops
 stock-networks      learning   weekly       Ten networks of torchvision and torch.nn learn, repeat their bits, and predict as in PyTorch
 takeovers           kills      weekly       Kills the active controller and the aggregator, and lets a standby take over
-upgrade-protocol    upgrade    weekly       A fleet of 0.5.0 is upgraded: jobs wait, messages name the remedy, and rights and bridge change
+upgrade-rights      upgrade    weekly       A fleet of 0.5.0 is upgraded in the same way, and its rights and bridge change
 windows             windows    weekly       The packed tool and the agent for Windows under Wine: names, open files, own loops, the demo
 agent-figures       fleet      measurement  Size, start time and memory of the native agent
 algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy

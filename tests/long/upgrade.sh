@@ -11,19 +11,19 @@
 
 # ./test long upgrade [--order documented|reverse] [--fleet plain|secured]
 # A fleet of the newest release has a standby, three gateways, a running and a repeating job, and an open alarm about a borrowed fault.
-# It is upgraded program by program, each during a job. Fails if the alarm ends, anything stored is lost, or a job of the mixed fleet
-# ends with other bits than an undisturbed run of that release. Without --order, it takes both orders. Needs mosquitto and jq.
+# It is upgraded program by program during a job, which must wait for the last gateway. Fails if the alarm ends, anything stored is lost,
+# a message lacks its remedy, or the job ends with other bits than an undisturbed run of that release.
+# Without --order, it takes both orders. Needs mosquitto and jq.
 # The secured fleet has certificates, rights and a bridge. It takes only the documented order.
 upgrade() {
-  release=${released_commits[-1]} has_same_protocol=1
+  release=${released_commits[-1]} has_old_rights=''
   upgrade_fleets "$@"
 }
 
-# ./test long upgrade-protocol [--order documented|reverse] [--fleet plain|secured]
-# The same with a fleet of 0.5.0, which has another protocol number. So the job must wait until the last gateway is upgraded.
-# Also fails if a round closes too early, or a message lacks its remedy. The secured fleet gets new rights and a new bridge at the end.
-upgrade_protocol() {
-  release=b2d5782f has_same_protocol=''
+# ./test long upgrade-rights [--order documented|reverse] [--fleet plain|secured]
+# The same with a fleet of 0.5.0, which uses other topics. The secured fleet gets new rights and a new bridge at the end.
+upgrade_rights() {
+  release=b2d5782f has_old_rights=1
   upgrade_fleets "$@"
 }
 
@@ -48,7 +48,7 @@ prepare_upgrade() {
 # upgrade_fleet VARIANT ORDER: call it in a subshell, with which its programs end. A variant has four functions.
 # VARIANT_brokers starts the brokers. VARIANT_options NAME prints how a client connects, one word a line. NAME is that of a program,
 # 'operator', or 'mqtt GATEWAY' for mosquitto's clients at that gateway's broker. VARIANT_settings GATEWAY prints more keys for its file.
-# VARIANT_last_steps follows the upgrade of programs that had another protocol number.
+# VARIANT_last_steps follows the upgrade of programs that needed other rights.
 upgrade_fleet() {
   variant=$1 order=$2 work=$work/$1-$2 rounds=240
   local held
@@ -58,15 +58,11 @@ upgrade_fleet() {
   echo "== $variant fleet, $order order"
   "${variant}_brokers"
   start_old_fleet
-  if [ -n "$has_same_protocol" ]; then
-    upgrade_during_jobs
-  else
-    start_job disturbed
-    "upgrade_in_${order}_order"
-    require_same_bits disturbed
-    check 'no upgrade is left' problems_are '[]'
-    "${variant}_last_steps"
-  fi
+  start_job disturbed
+  "upgrade_in_${order}_order"
+  require_same_bits disturbed
+  check 'no upgrade is left' problems_are '[]'
+  [ -z "$has_old_rights" ] || "${variant}_last_steps"
   require_all_stored
   require_alarm 'the whole upgrade'
   rm gw-2/worn
@@ -91,28 +87,6 @@ plain_settings() {
 
 plain_last_steps() {
   :
-}
-
-# The old tool submits each job, and the new one fetches its model.
-upgrade_during_jobs() {
-  local name names=(controller gw-2 gw-1 gw-3)
-  [ "$order" = documented ] || names=(gw-3 gw-2 gw-1 controller)
-  for name in "${names[@]}"; do
-    [ "$name" != controller ] || end_program standby
-    start_job "during-$name"
-    end_program "$name"
-    note_round "during-$name"
-    if [ "$name" = controller ]; then
-      start_controller "$root" controller
-      require_alarm "the controller's upgrade"
-      start_controller "$root" standby --standby
-      check 'the upgraded standby gets a copy' retained gw-1 fleet/standby/birth .copy
-    else
-      upgrade_gateway "${name#gw-}"
-    fi
-    require_same_bits "during-$name"
-    check 'no program needs an upgrade' problems_are '[]'
-  done
 }
 
 upgrade_in_documented_order() {
@@ -207,11 +181,11 @@ write_gateway() {
     monitors: [{ dataset: "pump", model: "pump", alarm: { raiseAfter: "3s", clearAfter: "3s" } }] } end' >"gw-$1/agent.json"
 }
 
-# Only an upgraded controller pauses a job, and only for another protocol number. Otherwise the job must need all gateways.
+# Only an upgraded controller pauses a job. Otherwise the job must need all gateways.
 # submit_presses JOB [CHECKOUT]
 submit_presses() {
   local quorum=51%
-  [[ $order = documented && -z $has_same_protocol ]] || quorum=100%
+  [ "$order" = documented ] || quorum=100%
   sed -e "s/^job: .*/job: $1/; s/press-/gw-/g; s/^model: .*/model: { kind: mlp, hidden: [64] }/" \
     -e "s/^training: .*/training: { learningRate: 0.05, epochs: 10 }/; s/^rounds: .*/rounds: { count: $rounds, quorum: $quorum }/" \
     "$root/samples/three-machines/job.yaml" >"$1.yaml"
@@ -285,9 +259,8 @@ require_alarm() {
   fi
 }
 
-# note_round [JOB]
 note_round() {
-  held=$(retained gw-1 "job/${1:-disturbed}/controller/state" .round)
+  held=$(retained gw-1 "job/disturbed/controller/state" .round)
   [ "$held" -lt "$rounds" ] || fail 'The job has ended before the upgrade. Give it more rounds.'
 }
 

@@ -229,7 +229,10 @@ internal static class TopologyAclVerb
             .Where(agent => !retired.Contains(agent.Birth.Agent))
             .ToList();
         if (
-            found.Where(static agent => agent.Birth.Protocol < Protocol.Number).Select(static agent => agent.Birth.Agent).ToList()
+            found
+                .Where(static agent => agent.Birth.Protocol < Protocol.FirstWithPresentTopics)
+                .Select(static agent => agent.Birth.Agent)
+                .ToList()
             is [_, ..] old
         )
         {

@@ -57,6 +57,11 @@ public sealed class ProblemTests
         await bench.PassAsync(10);
         Assert.DoesNotContain("old-rights fleet", bench.Listed);
 
+        // Release 0.6.0 needs an upgrade too, but works with the present rights.
+        await bench.ChangeAsync(static (core, _) => core.Fleet.Find("gw-1")!.Birth = ScriptedFleet.Birth("gw-1") with { Protocol = 1 });
+        await bench.PassAsync(10);
+        Assert.Contains("old-rights fleet", bench.Listed);
+
         await bench.ChangeAsync(
             static (core, _) =>
                 core.Fleet.Find("gw-1")!.Birth = ScriptedFleet.Birth("gw-1") with { Protocol = FlameEdge.Diagnostics.Protocol.Number }

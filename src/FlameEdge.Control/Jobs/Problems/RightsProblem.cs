@@ -28,7 +28,7 @@ internal sealed class RightsProblem
         return areOld;
     }
 
-    /// <summary>The problem, once all agents are upgraded. Older ones need the old rights.</summary>
+    /// <summary>The problem, once no agent needs the old rights any more.</summary>
     public IEnumerable<FleetProblem> Find(ControllerCore core, Moment now, Effects effects)
     {
         if (AreOld != true && now.Own < _agentsKnowAt)
@@ -42,7 +42,9 @@ internal sealed class RightsProblem
         [
             .. agents.Where(static agent => agent is { IsUp: true, State.HasOldRights: true }).Select(static agent => agent.Name),
         ];
-        if ((AreOld != true && readers.Count == 0) || agents.Exists(static agent => agent.Birth?.Protocol < Protocol.Number))
+        if (
+            (AreOld != true && readers.Count == 0) || agents.Exists(static agent => agent.Birth?.Protocol < Protocol.FirstWithPresentTopics)
+        )
         {
             yield break;
         }
