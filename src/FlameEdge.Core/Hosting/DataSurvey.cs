@@ -68,9 +68,25 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
     )
     {
         var ruled = dataset with { Rules = ReadingRules.OfSurvey(stored?.Rules ?? DataRules.Current) };
-        if (await datasets.SurveyAsync(ruled, cancellationToken) is not { } report)
+
+        // The scale of such a dataset comes from its pool's files. Its own sums only serve to compare the sites.
+        var isOnlyCompared =
+            stored is null
+            && plan.Job.Datasets.Count > 1
+            && dataset is { ReportsSums: false, IsScored: false, Standardize.Kind: "pooled", Source.Format: "csv" };
+        if (await datasets.SurveyAsync(isOnlyCompared ? ruled with { ReportsSums = true } : ruled, cancellationToken) is not { } report)
         {
             return null;
+        }
+
+        if (isOnlyCompared)
+        {
+            report = report with
+            {
+                ComparedColumns = report.Columns,
+                Columns = [.. report.Columns.Select(static column => column with { Moments = null })],
+                Moments = null,
+            };
         }
 
         var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement.Sites;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -28,6 +29,7 @@ internal static class DataRefusals
             ?? OneOutput(job, data, reports)
             ?? MixedSeries(reports)
             ?? MixedUnits(description, reports)
+            ?? SiteComparison.Of(job, description, reports).Refusal
             ?? DarkPictures(reports);
         if (fault is not null)
         {

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement.Sites;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -47,10 +48,12 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     {
         DataReport[] reports = [.. sources.Select(static source => source.Report)];
         var description = await ContinueAsync(DefaultScale.Choose(present, reports, start?.Description), reports, complete);
+        var doubts = SiteComparison.Of(job, description, reports).Doubts;
         return job.Rounds.Count == 0
             ? description
             : description with
             {
+                Doubts = doubts is [] ? description.Doubts : [.. description.Doubts ?? [], .. doubts],
                 ClassWeights = FavorsRare ? ClassWeights.Of(description, reports) : null,
             };
     }

@@ -10,10 +10,11 @@ namespace FlameEdge.Federated.Agreement;
 internal static class StartDoubts
 {
     private const string Collection = "doubts";
+    private const string Anew = "this run began anew";
 
     /// <summary>The doubt for a reason.</summary>
     public static string Text(JobSpec job, string why) =>
-        $"this run began anew, from the {(job.Model?.Path is null ? "seed" : "model file")}, because {why}";
+        $"{Anew}, from the {(job.Model?.Path is null ? "seed" : "model file")}, because {why}";
 
     /// <summary>Logs a reason, and keeps it for the end of the run.</summary>
     public static void Note(RoleContext context, string why)
@@ -37,7 +38,7 @@ internal static class StartDoubts
         {
             context.StartDoubts.Add(JsonElement.Parse(stored).ToString());
         }
-        else if (!fits && context.Description?.Doubts is null)
+        else if (!fits && context.Description?.Doubts?.Any(static doubt => doubt.StartsWith(Anew, StringComparison.Ordinal)) != true)
         {
             Note(context, "the model of the last run has learned from other columns or classes");
         }

@@ -74,6 +74,9 @@ public sealed record DataReport
     /// <summary>Columns that can be features, in the file's order, or those that the job names, in its order.</summary>
     public IReadOnlyList<DescribedFeature> Columns { get; init; } = [];
 
+    /// <summary>The columns with their sums, if these only serve to compare the sites, and give no scale. It is not sent.</summary>
+    internal IReadOnlyList<DescribedFeature>? ComparedColumns { get; init; }
+
     /// <summary>True if the job names the features.</summary>
     public bool HasNamedFeatures { get; init; }
 

@@ -45,6 +45,9 @@ public sealed record ExactMoments
         }
     }
 
+    /// <summary>True if the values are not all equal.</summary>
+    internal bool Varies => !((Squares * Count) - (Sum * Sum)).Mantissa.IsZero;
+
     /// <summary>The root mean square of the values, rounded once; 0 without values.</summary>
     internal double RootMeanSquare => Squares.Mantissa.IsZero ? 0 : Root(Squares * Count, Count);
 

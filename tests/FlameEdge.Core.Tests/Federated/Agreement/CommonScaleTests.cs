@@ -345,6 +345,25 @@ public sealed class CommonScaleTests : TemporaryFiles
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_aggregator_refuses_a_gateway_whose_column_is_a_thousand_times_larger(bool isTree)
+    {
+        var plan = Plan(isTree ? TestJobs.Tree(Devices, 2, s_rounds, s_training) : TestJobs.Flat(Devices, s_rounds, s_training));
+        var odd = plan.Workers.Last(static worker => worker.Dataset is not null).Dataset;
+        foreach (var dataset in plan.Job.Datasets.Values)
+        {
+            var zeros = dataset.Id == odd ? "000" : "";
+            var rows = Enumerable.Range(0, 40).Select(row => $"{row % 3},{10 + (row % 7)}{zeros},{(row % 7 > 3 ? "worn" : "ok")}\n");
+            await File.WriteAllTextAsync(dataset.Source!.Paths[0], $"temperature,load,state\n{string.Concat(rows)}");
+        }
+
+        await Assert.ThrowsAnyAsync<FlameEdgeException>(() => RunApartAsync(plan, worker => new OwnFile(worker.Dataset)));
+
+        Assert.Contains(_faults, static fault => fault.Contains("'load' are about 1000 times larger", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(false, "broken")]
     [InlineData(true, "> 100")]
     public async Task A_repeating_run_whose_job_settles_the_data_records_the_class_without_rows(bool hasBands, string lacking)
