@@ -32,6 +32,7 @@ public interface IChannel : IAsyncDisposable
     /// Sends to all workers that are present. Completes when <paramref name="quorum"/> of them have the whole message, or when the others
     /// have left or are silent.
     /// </summary>
+    /// <exception cref="Diagnostics.ChannelException">Too many workers for the quorum refuse the message as too large.</exception>
     Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken);
 
     /// <summary>Returns messages, arrivals and departures in one stream, which ends when the channel is disposed.</summary>

@@ -6,6 +6,9 @@ internal static class MessageLimits
     /// <summary>The size limit of a head. A receiver reads the whole head before it decides about the body.</summary>
     public const int HeadBytes = 16 * 1024;
 
+    /// <summary>The largest body that a receiver accepts by default. Workers in one process, without a broker, have no limit.</summary>
+    public const long BodyBytes = 1L << 30;
+
     /// <summary>Throws if the message exceeds these limits.</summary>
     /// <exception cref="ArgumentException">The head is too long.</exception>
     public static void Require(Message message)

@@ -42,6 +42,9 @@ public sealed class ChannelException(string message, Exception? inner = null) : 
 
     /// <summary>True if the broker refused a request that it may accept later.</summary>
     internal bool IsTemporary { get; init; }
+
+    /// <summary>True if the message is too large for its receiver, so that each repetition would be refused too.</summary>
+    internal bool IsLasting { get; init; }
 }
 
 /// <summary>The kind of failure that a <see cref="ChannelException"/> reports.</summary>

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
@@ -22,6 +23,9 @@ internal sealed class ContentExchange : IAsyncDisposable
     private const MessageKind Absent = (MessageKind)18;
     private const MessageKind Note = (MessageKind)19;
     private const MessageKind Difference = (MessageKind)20;
+
+    // The asker has refused the content as too large. The body has the content's length, in 8 bytes.
+    private const MessageKind TooLarge = (MessageKind)21;
     private const int HashLength = 64;
 
     // Limits concurrent answers, because each may be a whole model.
@@ -96,7 +100,8 @@ internal sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Fetches content from a peer and checks its hash. Waits for a peer that has not joined yet.</summary>
     /// <exception cref="ChannelException">
-    /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>, or this end was closed.
+    /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>. Or the content is too large
+    /// for this end, or this end was closed.
     /// </exception>
     public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken)
     {
@@ -206,6 +211,16 @@ internal sealed class ContentExchange : IAsyncDisposable
             };
         }
 
+        if (answer.Kind == TooLarge)
+        {
+            var bytes = BinaryPrimitives.ReadInt64LittleEndian(answer.Body.ToArray());
+            throw new ChannelException($"{from} cannot send {bytes} bytes, because that is too large for {_channel.Endpoint.Self}")
+            {
+                Fault = ChannelFault.Refused,
+                IsLasting = true,
+            };
+        }
+
         if (answer.Kind == Content)
         {
             return answer.Body;
@@ -302,6 +317,7 @@ internal sealed class ContentExchange : IAsyncDisposable
                 _tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
                 return false;
             case Difference or Absent:
+            case TooLarge when arrived.Message.Body.Length == sizeof(long):
             case Content when FileBlobStore.HashOf(arrived.Message.Body) == hash:
                 return Deliver(arrived, hash);
             default:
@@ -351,7 +367,7 @@ internal sealed class ContentExchange : IAsyncDisposable
                             Body = content,
                         }
                     : new Message { Kind = Absent, Head = head };
-                await _channel.SendAsync(to, answer, cancellationToken);
+                await SendAnswerAsync(to, answer, cancellationToken);
             }
             finally
             {
@@ -361,6 +377,21 @@ internal sealed class ContentExchange : IAsyncDisposable
         catch (Exception exception) when (exception is ChannelException or OperationCanceledException or StateException)
         {
             // A peer that still wants the content asks again.
+        }
+    }
+
+    // The peer's channel refuses a large message by itself, so the peer's fetch would only time out and begin again.
+    private async Task SendAnswerAsync(WorkerId to, Message answer, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _channel.SendAsync(to, answer, cancellationToken);
+        }
+        catch (ChannelException error) when (error.IsLasting)
+        {
+            var length = new byte[sizeof(long)];
+            BinaryPrimitives.WriteInt64LittleEndian(length, answer.Body.Length);
+            await _channel.SendAsync(to, answer with { Kind = TooLarge, Body = new(length) }, cancellationToken);
         }
     }
 }

@@ -179,12 +179,13 @@ internal sealed partial class AgentJob : IAsyncDisposable
             _state ??= _core.Setup.Folders.Open(Key);
             await ReadAsync(entry);
         }
-        catch (Exception exception) when (exception is ChannelException or StateException or IOException or UnauthorizedAccessException)
+        catch (Exception exception)
+            when (exception is ChannelException { IsLasting: false } or StateException or IOException or UnauthorizedAccessException)
         {
             LogWaits(Key.Job.Value, exception.Message);
             _known = _known with { Trouble = $"waiting for the job's text: {exception.Message}", IsRefused = false };
         }
-        catch (TopologyException exception)
+        catch (Exception exception) when (exception is TopologyException or ChannelException)
         {
             _read = task.Document;
             _known = _known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };

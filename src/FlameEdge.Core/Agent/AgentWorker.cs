@@ -220,6 +220,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (ChannelException exception)
             when (_handover is null
+                && !exception.IsLasting
                 && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused
                 && (started.Checkpoint ?? started.Start) is not null
                 && _report.Phase == WorkPhase.Starting

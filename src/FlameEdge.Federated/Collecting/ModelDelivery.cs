@@ -46,7 +46,8 @@ internal sealed class ModelDelivery(
             {
                 IsShared = true,
             },
-            Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count))
+            Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count)),
+            inbox.Fail
         );
     }
 
@@ -180,10 +181,12 @@ internal sealed class ModelDelivery(
         pace?.Sent(worker);
         round.Sent(model.Whole.Value.Length);
         var terms = _takeovers.TryGetValue(worker, out var takeover) ? round.Terms with { Takeover = takeover } : round.Terms;
+        var receivers = (round.Choice?.Chosen ?? round.Cohort).Count;
         _sends.Send(
             worker,
             () => MessageOf(terms, null, model.Whole.Value),
-            () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker)
+            () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker),
+            refusal => inbox.NoteRefusal(worker, refusal, spare: receivers - context.Job.Rounds.QuorumOf(receivers))
         );
     }
 

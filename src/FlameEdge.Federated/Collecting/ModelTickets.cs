@@ -117,7 +117,8 @@ internal sealed class ModelTickets(
                     Head = head,
                     Body = body,
                 },
-            () => _open.TryGetValue(worker, out var current) && current == ticket && IsOnline(worker)
+            () => _open.TryGetValue(worker, out var current) && current == ticket && IsOnline(worker),
+            refusal => inbox.NoteRefusal(worker, refusal, spare: inbox.Present.Count - 1)
         );
     }
 

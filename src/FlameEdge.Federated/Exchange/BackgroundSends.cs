@@ -9,6 +9,7 @@ using Polly;
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>Sends that continue while a round collects, and end with it. A failed send is repeated while it is still wanted.</summary>
+/// <remarks>A message that is too large for its receiver is not repeated. <c>refused</c> gets that error, on any thread.</remarks>
 internal sealed partial class BackgroundSends : IAsyncDisposable
 {
     private readonly IChannel _channel;
@@ -26,11 +27,12 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
     }
 
     /// <summary>Sends to one worker until it has the message or <paramref name="isWanted"/>, called on any thread, is false.</summary>
-    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) => _ = Start(to, message, isWanted);
+    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted, Action<ChannelException>? refused = null) =>
+        _ = Start(to, message, isWanted, refused);
 
     /// <summary>Like <see cref="Send"/>. The task completes when the sending has ended, for any reason.</summary>
-    public Task Start(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
-        _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
+    public Task Start(WorkerId to, Func<Message> message, Func<bool> isWanted, Action<ChannelException>? refused = null) =>
+        _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, refused, token), stopping).AsTask());
 
     /// <summary>Like <see cref="Send"/>, for the verdict on an update.</summary>
     public void SendVerdict(WorkerId to, int round, VerdictHead verdict, Func<bool> isWanted)
@@ -50,7 +52,7 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
     }
 
     /// <summary>Broadcasts a message once. The channel itself delivers it to workers that lag behind.</summary>
-    public void Broadcast(Message message, int quorum) =>
+    public void Broadcast(Message message, int quorum, Action<ChannelException>? refused = null) =>
         _sends.Add(async stopping =>
         {
             try
@@ -60,6 +62,10 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
             catch (ChannelException error)
             {
                 LogRepeated(_logger, new WorkerId("everyone"), error.Message);
+                if (error.IsLasting)
+                {
+                    refused?.Invoke(error);
+                }
             }
         });
 
@@ -73,7 +79,13 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
         }
     }
 
-    private async ValueTask SendOnceAsync(WorkerId to, Func<Message> message, Func<bool> isWanted, CancellationToken cancellationToken)
+    private async ValueTask SendOnceAsync(
+        WorkerId to,
+        Func<Message> message,
+        Func<bool> isWanted,
+        Action<ChannelException>? refused,
+        CancellationToken cancellationToken
+    )
     {
         if (!isWanted())
         {
@@ -83,6 +95,11 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
         try
         {
             await _channel.SendAsync(to, message(), cancellationToken);
+        }
+        catch (ChannelException error) when (error.IsLasting)
+        {
+            LogRepeated(_logger, to, error.Message);
+            refused?.Invoke(error);
         }
         catch (ChannelException error)
         {

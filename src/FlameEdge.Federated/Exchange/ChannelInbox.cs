@@ -17,6 +17,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
     );
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, Peer> _present = [];
+    private readonly HashSet<WorkerId> _refusing = [];
 
     // Replaced and never changed, because repeated sends read it on other threads.
     private Dictionary<WorkerId, Peer>? _copy;
@@ -88,6 +89,10 @@ internal sealed class ChannelInbox : IAsyncDisposable
             {
                 return null;
             }
+            catch (ChannelClosedException closed) when (closed.InnerException is JobFailedException failure)
+            {
+                throw failure;
+            }
             catch (ChannelClosedException closed) when (closed.InnerException is { } cause)
             {
                 throw new Diagnostics.ChannelException(
@@ -123,6 +128,25 @@ internal sealed class ChannelInbox : IAsyncDisposable
         }
     }
 
+    /// <summary>Ends the role with a lasting refusal of its message: the next wait for an event fails. Call it on any thread.</summary>
+    public void Fail(ChannelException refusal) => Close(new JobFailedException(refusal.Message));
+
+    /// <summary>Like <see cref="Fail"/>, but only when more than <paramref name="spare"/> peers have refused.</summary>
+    /// <param name="spare">The number of workers that a round can do without.</param>
+    public void NoteRefusal(WorkerId worker, ChannelException refusal, int spare)
+    {
+        lock (_gate)
+        {
+            _refusing.Add(worker);
+            if (_refusing.Count <= spare)
+            {
+                return;
+            }
+        }
+
+        Fail(refusal);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _pump.DisposeAsync();
@@ -145,6 +169,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
                     break;
                 case PeerLeft left:
                     _present.Remove(left.Worker);
+                    _refusing.Remove(left.Worker);
                     _copy = null;
                     break;
             }

@@ -19,6 +19,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel, Traffi
     /// Returns true when the update is delivered, which happens only after <paramref name="kept"/> completes. Returns false if
     /// <paramref name="superseded"/> is cancelled first.
     /// </summary>
+    /// <exception cref="ChannelException">The update is too large for the aggregator.</exception>
     public async Task<bool> SendAsync(
         WorkerId to,
         int round,

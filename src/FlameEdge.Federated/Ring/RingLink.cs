@@ -96,7 +96,8 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
         return _sends.Start(
             to,
             () => message,
-            () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted()
+            () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted(),
+            Inbox.Fail
         );
     }
 

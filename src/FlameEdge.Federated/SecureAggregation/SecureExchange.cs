@@ -105,7 +105,17 @@ internal sealed partial class SecureExchange(
     }
 
     private void Send(WorkerId worker, Message message) =>
-        _sends.Send(worker, () => message, () => inbox.Source.Peers.Any(peer => peer.Worker == worker));
+        _sends.Send(
+            worker,
+            () => message,
+            () => inbox.Source.Peers.Any(peer => peer.Worker == worker),
+            refusal =>
+                inbox.NoteRefusal(
+                    worker,
+                    refusal,
+                    spare: attempt.Round.Cohort.Count - context.Job.Rounds.QuorumOf(attempt.Round.Cohort.Count)
+                )
+        );
 
     private void Handle(ChannelEvent item)
     {

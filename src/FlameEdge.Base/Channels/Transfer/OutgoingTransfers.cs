@@ -370,7 +370,15 @@ internal sealed class OutgoingTransfers(
     {
         if (message.HeldCount >= message.Quorum || !message.Targets.Values.Any(target => target.IsOpen && !IsSilent(target)))
         {
-            message.Completion.TrySetResult();
+            var refusing = message.Targets.Values.Where(static target => target.Refused == RefusalReason.TooLarge).ToList();
+            if (refusing is [var first, ..] && message.Targets.Count - refusing.Count < message.Quorum)
+            {
+                message.Completion.TrySetException(Refusal(message, first, RefusalReason.TooLarge));
+            }
+            else
+            {
+                message.Completion.TrySetResult();
+            }
         }
     }
 
@@ -388,13 +396,7 @@ internal sealed class OutgoingTransfers(
         }
         else if (target.Refused is { } reason)
         {
-            message.Completion.TrySetException(
-                Failure(
-                    target,
-                    ChannelFault.Refused,
-                    $"refuses the message ({reason}, {message.Message.Body.Length} bytes); raise its limit or send less"
-                )
-            );
+            message.Completion.TrySetException(Refusal(message, target, reason));
         }
         else if (IsSilent(target))
         {
@@ -407,8 +409,23 @@ internal sealed class OutgoingTransfers(
     private bool IsSilent(Target target) =>
         time.GetElapsedTime(target.AnsweredAt) >= options.ReceiptTimeout || time.GetElapsedTime(target.AdvancedAt) >= options.HoldTimeout;
 
-    private ChannelException Failure(Target target, ChannelFault fault, string what) =>
-        new($"worker {target.Worker} on channel {endpoint.Channel} of job {endpoint.Job} {what}") { Fault = fault };
+    // A full disk and damaged chunks may pass.
+    private ChannelException Refusal(Outgoing message, Target target, RefusalReason reason) =>
+        reason == RefusalReason.TooLarge
+            ? Failure(
+                target,
+                ChannelFault.Refused,
+                $"refuses a message of {message.Message.Body.Length} bytes as too large; make the model smaller, or raise its limit",
+                isLasting: true
+            )
+            : Failure(
+                target,
+                ChannelFault.Refused,
+                $"refuses the message ({reason}, {message.Message.Body.Length} bytes); check its disk and line"
+            );
+
+    private ChannelException Failure(Target target, ChannelFault fault, string what, bool isLasting = false) =>
+        new($"worker {target.Worker} on channel {endpoint.Channel} of job {endpoint.Job} {what}") { Fault = fault, IsLasting = isLasting };
 
     private void Remove(Outgoing message)
     {

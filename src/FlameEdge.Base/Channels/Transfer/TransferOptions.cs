@@ -19,7 +19,7 @@ public sealed class TransferOptions
     /// <summary>
     /// The limit, per channel, on the bytes of messages that are being assembled or waiting for the role. A larger message is refused.
     /// </summary>
-    public long MaximumAssemblyBytes { get; set; } = 1024L * 1024 * 1024;
+    public long MaximumAssemblyBytes { get; set; } = MessageLimits.BodyBytes;
 
     /// <summary>The folder in which bodies above <see cref="FileAboveBytes"/> are assembled. Null keeps them in pooled memory.</summary>
     public string? AssemblyFolder { get; set; }

@@ -123,13 +123,15 @@ internal sealed class ControllerContent : IAsyncDisposable
     )
     {
         var isStored = false;
+        string? refusal = null;
         try
         {
             var fault = await FetchAsync(job, agent, [note.Hash], cancellationToken);
             isStored = fault is null;
+            refusal = fault is ChannelException { IsLasting: true } ? fault.Message : null;
             if (fault is not null)
             {
-                _parts.Log.LogNotFetched(job, fault);
+                _parts.Log.LogNotFetched(job, fault.Message);
             }
         }
         finally
@@ -147,6 +149,10 @@ internal sealed class ControllerContent : IAsyncDisposable
             {
                 life.Keep(note with { Generation = null });
             }
+            else if (refusal is not null && life?.Wants(note, agent) == true)
+            {
+                life.Ending.End(JobPhase.Failed, $"its checkpoint does not reach the controller: {refusal}; make the model smaller", now);
+            }
         }
     }
 
@@ -155,7 +161,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         var hashes = submission.Wish.Files?.Values.Distinct(StringComparer.Ordinal) ?? [];
         var fault = await FetchAsync(submission.Job, submission.Operator, hashes, cancellationToken);
         var examined = fault is null ? await ExamineAsync(submission, cancellationToken) : submission;
-        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(examined, fault, now), cancellationToken);
+        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(examined, fault?.Message, now), cancellationToken);
     }
 
     private async Task<Submission> ExamineAsync(Submission submission, CancellationToken cancellationToken)
@@ -176,8 +182,8 @@ internal sealed class ControllerContent : IAsyncDisposable
         }
     }
 
-    // Returns the reason for a failure, or null. A full disk counts as a failure, so that the operator or the job does not wait forever.
-    private async Task<string?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
+    // Returns the failure, or null. A full disk counts as a failure, so that the operator or the job does not wait forever.
+    private async Task<Exception?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
     {
         try
         {
@@ -190,7 +196,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         }
         catch (Exception error) when (error is FlameEdgeException or IOException)
         {
-            return error.Message;
+            return error;
         }
     }
 
