@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Channels;
+using FlameEdge.Channels.InMemory;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
@@ -147,6 +148,11 @@ internal abstract class TopAggregator : IRole
 
     private async Task BeginRunAsync(StoredRun? replaced, CancellationToken cancellationToken)
     {
+        if (Parts.Channel is not MemoryChannel)
+        {
+            MessageSizes.Require(_context.Job, Server);
+        }
+
         _run.Begin();
         Parts.Stop.Begin(hasRows: Parts.Evaluator.Rows is not null, getsScores: Parts.Evaluator.ReceivesScores);
         if (replaced is null || _context.Job.Method.NeedsEveryRound)

@@ -9,6 +9,7 @@ using FlameEdge.Models.Declared;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loops;
+using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -108,6 +109,11 @@ internal sealed class DryRun
         foreach (var (worker, error) in await workers.OpenAsync(cancellationToken))
         {
             Add(error, worker);
+        }
+
+        if (_faults.Count == 0)
+        {
+            Guard(() => JobSizes.Require(Job, Description));
         }
     }
 

@@ -75,6 +75,18 @@ internal static class FileModel
         };
     }
 
+    /// <summary>Counts the values that the file's own weights learn. It needs no samples.</summary>
+    /// <exception cref="ModelMismatchException">The file cannot be understood, or does not fit the job's <c>freeze</c>.</exception>
+    public static long LearnedValues(ModelSpec spec)
+    {
+        var file = TrainableFile.Read(spec);
+        var frozen = Frozen(WithoutConstants(spec, file.Graph), file.Weights, doubts: null);
+        var learned = file.Weights.Where(name => !frozen.Contains(name)).ToHashSet(StringComparer.Ordinal);
+        return file
+            .Graph.Graph.Initializer.Where(tensor => learned.Contains(tensor.Name))
+            .Sum(static tensor => tensor.Dims.Aggregate(1L, static (product, size) => product * size));
+    }
+
     // The length of the output's only axis beside the rows; null if it has several, or is unknown.
     private static int? WidthOf(ForwardGraph graph, string logits) =>
         graph.Types.Of(logits)?.Dimensions.Skip(1).Where(static size => size != 1).ToList() is [> 0 and var width] ? (int)width : null;

@@ -32,6 +32,12 @@ internal static class RunLoops
             WorkerLoops.Find(model, loops, kinds);
         }
 
+        // The top aggregator checks this too, but only after each loop has started and loaded the model.
+        if (request is { IsSimulated: false, IsInProcess: false, IsResume: false })
+        {
+            JobSizes.Require(plan.Job);
+        }
+
         return model.Path is null && workers.Count < plan.Workers.Count
             ? throw OwnModel.MissingPath()
             : loops with

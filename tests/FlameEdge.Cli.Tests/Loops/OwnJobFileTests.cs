@@ -5,6 +5,7 @@ using FlameEdge.JobFile;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loops;
+using FlameEdge.Parameters.Tensors;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests.Loops;
@@ -43,6 +44,22 @@ public sealed class OwnJobFileTests : Tool
         Assert.Equal((0, 0), (validated.Exit, planned.Exit));
         Assert.Contains("not checked: the trainer 'mine'", validated.Error, StringComparison.Ordinal);
         Assert.InRange(JsonElement.Parse(planned.Output).GetProperty("roundBytes").GetInt64(), 16_000, 19_000);
+    }
+
+    [Fact]
+    public async Task A_job_whose_checkpoint_exceeds_a_message_is_not_valid()
+    {
+        var header = TensorHeader.Of([new TensorEntry("w", TensorType.Float32, [93_000_000])]);
+        await using (var file = File.Create(Path.Combine(Folder, "first.safetensors")))
+        {
+            await file.WriteAsync(header.ToBytes(), TestContext.Current.CancellationToken);
+            file.SetLength(file.Length + header.DataBytes);
+        }
+
+        var (exit, _, error) = await RunAsync("job", "validate", _job, "--set", "optimizer=fedadam");
+
+        Assert.Equal(ExitCode.BadData, exit);
+        Assert.Contains("a checkpoint with fedadam has 1116 MB", error, StringComparison.Ordinal);
     }
 
     [Theory]
