@@ -11,17 +11,23 @@ public sealed class TorchWeights : IWeights
     private readonly Dictionary<string, Tensor> _tensors;
 
     /// <summary>Wraps a module. Move the module to its device and precision first, because that replaces its tensors.</summary>
+    /// <remarks>A parameter counts as frozen if its <c>requires_grad</c> is false at this moment.</remarks>
     public TorchWeights(nn.Module module)
     {
         _tensors = module.state_dict();
+        var frozen = module
+            .named_parameters()
+            .Where(static one => !one.parameter.requires_grad)
+            .Select(static one => one.name)
+            .ToHashSet(StringComparer.Ordinal);
+        var buffers = module.named_buffers().Select(static buffer => buffer.name).ToHashSet(StringComparer.Ordinal);
         Tensors =
         [
-            .. _tensors.Select(static tensor => new WeightTensor(
-                tensor.Key,
-                [.. tensor.Value.shape.Select(static size => checked((int)size))]
-            )
+            .. _tensors.Select(tensor => new WeightTensor(tensor.Key, [.. tensor.Value.shape.Select(static size => checked((int)size))])
             {
                 IsInteger = !tensor.Value.is_floating_point(),
+                IsFrozen = frozen.Contains(tensor.Key),
+                IsBuffer = buffers.Contains(tensor.Key),
             }),
         ];
     }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
 using FlameEdge.Client.Devices;
@@ -6,7 +5,6 @@ using FlameEdge.Client.Jobs;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.JobFile.Reading;
-using FlameEdge.State;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 
@@ -129,6 +127,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     }
 
     /// <summary>Writes the weights of a job with <c>kind: own</c> or <c>torch</c> as a safetensors file.</summary>
+    /// <remarks>
+    /// The frozen base of an own loop comes from the file that this user has submitted, or from <c>start.safetensors</c> beside
+    /// <paramref name="path"/>. Without either, the file has only its hashes, and loads only into a model that has this base.
+    /// </remarks>
     /// <param name="job">Name of the job or of a version, as for <see cref="FetchModelAsync"/>.</param>
     /// <param name="path">The file to write or replace.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
@@ -139,7 +141,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
         var weights = await ReadModelAsync(job, JobResults.FetchWeightsAsync, cancellationToken).ConfigureAwait(false);
-        DurableFile.Write(path, new ReadOnlySequence<byte>(weights));
+        _ = StartFiles.Write(path, weights, Path.GetDirectoryName(Path.GetFullPath(path)) ?? "");
     }
 
     /// <summary>Lists the agents of the fleet, ordered by name.</summary>

@@ -33,4 +33,21 @@ public sealed class TorchWeightsTests : IDisposable
         Assert.Equal(1, other.state_dict()["1.num_batches_tracked"].to(int64).item<long>());
         Assert.Equal("1.num_batches_tracked", Assert.Single(new TorchWeights(learned).Tensors, static tensor => tensor.IsInteger).Name);
     }
+
+    [Fact]
+    public void A_saved_module_names_its_frozen_parameters_and_its_buffers()
+    {
+        using var scope = NewDisposeScope();
+        var first = nn.Linear(3, 2, hasBias: false);
+        first.weight.requires_grad = false;
+
+        new TorchWeights(nn.Sequential(first, nn.BatchNorm1d(2))).Save(_folder["a.safetensors"]);
+
+        using var model = OwnModel.Open(new() { Kind = "own", Path = _folder["a.safetensors"] });
+        Assert.Equal("0.weight", Assert.Single(model.Base.Names));
+        Assert.Equal(
+            ["1.bias Trainable", "1.weight Trainable", "1.running_mean Buffer", "1.running_var Buffer"],
+            model.Layout.Entries.Select(static entry => $"{entry.Name} {entry.Kind}")
+        );
+    }
 }

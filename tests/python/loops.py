@@ -85,8 +85,8 @@ def time_handovers() -> None:
         if isinstance(room, bytearray) and len(room) == 8:
             began[0] = time.perf_counter()
 
-    def timed_send(pipe: Any, tensors: Any, message: Any) -> None:
-        send(pipe, tensors, message)
+    def timed_send(pipe: Any, tensors: Any, *message: Any) -> None:
+        send(pipe, tensors, *message)
         if tensors:
             print("handover", time.perf_counter() - began[0])
 

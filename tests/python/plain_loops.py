@@ -88,6 +88,17 @@ class PyTorchTests(unittest.TestCase):
     def test_tied_weights(self) -> None:
         self.compare(lambda net: setattr(net[4], "weight", net[0].weight))
 
+    def test_a_frozen_layer_does_not_travel_also_under_a_second_name(self) -> None:
+        net = network()
+        net[4].weight = net[0].requires_grad_(False).weight
+        with one_site(rounds=1) as weights:
+            for _ in flameedge.rounds(net, len(ROWS)):
+                train(net)
+        self.assertEqual(set(weights), {"1.weight", "1.bias", "1.running_mean", "1.running_var", "4.bias"})
+
+    def test_a_frozen_layer_that_merges_its_weights_for_a_score(self) -> None:
+        self.compare(lambda net: net.append(Merging())[-1].weight.requires_grad_(False))
+
     def test_a_spectral_norm(self) -> None:
         self.compare(lambda net: nn.utils.spectral_norm(net[4]))
 
@@ -122,6 +133,17 @@ class PyTorchTests(unittest.TestCase):
 
 
 class KerasTests(unittest.TestCase):
+    def test_a_frozen_layer_and_the_base_of_lora_do_not_travel(self) -> None:
+        layers = keras.layers
+        stack = [layers.BatchNormalization(), layers.Dense(4, use_bias=False), layers.BatchNormalization()]
+        net = keras.Sequential([keras.Input((4,)), *stack])
+        net.layers[0].trainable = False
+        net.layers[1].enable_lora(2)
+        with one_site(rounds=0) as weights:
+            list(flameedge.rounds(net, 1))
+        names = sorted(name.split(".")[1] for name in weights)
+        self.assertEqual(names, ["beta", "gamma", "lora_kernel_a", "lora_kernel_b", "moving_mean", "moving_variance"])
+
     def test_scores_with_and_without_dropout(self) -> None:
         rows, ends = ROWS.numpy(), []
         for is_plain in (True, False):

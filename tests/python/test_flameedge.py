@@ -14,7 +14,7 @@ import numpy as np
 from one_site import one_site
 
 
-class FileTests(unittest.TestCase):
+class WithFile(unittest.TestCase):
     def setUp(self) -> None:
         self.path = Path(self.enterContext(tempfile.TemporaryDirectory()), "a.safetensors")
 
@@ -22,6 +22,8 @@ class FileTests(unittest.TestCase):
         text = json.dumps(header).encode()
         self.path.write_bytes(struct.pack("<Q", len(text)) + text + data)
 
+
+class FileTests(WithFile):
     def test_all_types_and_shapes_come_back_in_place(self) -> None:
         saved = {
             "half": np.array([1.5, -2], "f2"),
@@ -155,6 +157,66 @@ class LoopTests(unittest.TestCase):
         for client in [SimpleNamespace(), SimpleNamespace(get_parameters=lambda _: [])]:
             with self.assertRaisesRegex(ValueError, "model="):
                 flameedge.flower(client, 1)
+
+
+class Layer:
+    """The members of a layer of Keras that tell its frozen weights from its buffers."""
+
+    def __init__(self, trainable: bool, kernel: bool = True, inner: tuple["Layer", ...] = ()) -> None:
+        own = [] if inner else [Weight("kernel", trainable and kernel), Weight("statistic", False)]
+        self.trainable, self.inner, self._trainable_variables = trainable, inner, own[:1]
+        self.weights: list[Weight] = own + [one for layer in inner for one in layer.weights]
+        self.trainable_weights = [one for one in self.weights if one.trainable]
+
+    def get_weights(self) -> list[Any]:
+        return [one.values for one in self.weights]
+
+    def _flatten_layers(self) -> list["Layer"]:
+        return [self, *(one for layer in self.inner for one in layer._flatten_layers())]
+
+
+class Weight:
+    def __init__(self, name: str, trainable: bool) -> None:
+        self.name, self.trainable, self.values, self.shape = name, trainable, np.ones(2, "f4"), (2,)
+
+    def numpy(self) -> Any:
+        return self.values
+
+    def assign(self, values: Any) -> None:
+        self.values = values
+
+
+class FrozenTests(WithFile):
+    def test_a_file_lists_the_frozen_weights_and_the_buffers_of_layers(self) -> None:
+        unfrozen_in_a_base = Layer(False, inner=(Layer(True),))
+        flameedge.save(Layer(True, inner=(Layer(False), Layer(True, kernel=False), unfrozen_in_a_base)), self.path)
+
+        (length,) = struct.unpack("<Q", self.path.read_bytes()[:8])
+        metadata = json.loads(self.path.read_bytes()[8 : 8 + length])["__metadata__"]
+
+        self.assertEqual(json.loads(metadata["flameedge.frozen"]), ["0.kernel", "1.statistic", "2.kernel"])
+        self.assertEqual(json.loads(metadata["flameedge.buffers"]), ["3.statistic", "5.statistic"])
+
+    def test_a_file_without_its_base_loads_only_into_a_model_with_that_base(self) -> None:
+        # The hashes of eight and of sixteen zero bytes, from sha256sum.
+        omitted = json.dumps({"floats": "af5570f5a1810b7af78caf4bc70a660f", "codes": "374708fff7719dd5979ec875d56cd228"})
+        metadata = {"flameedge.frozen": '["floats", "codes"]', "flameedge.omitted": omitted}
+        self.write({"__metadata__": metadata, "w": {"dtype": "F32", "shape": [], "data_offsets": [0, 4]}}, struct.pack("<f", 2))
+        model = {"w": np.zeros(()), "floats": np.zeros(2, "f2"), "codes": np.zeros(2, "u1")}
+
+        flameedge.load(model, self.path)
+
+        self.assertEqual(model["w"], 2)
+        for other in [{**model, "codes": np.ones(2, "u1")}, {"w": model["w"], "floats": model["floats"]}]:
+            with self.assertRaisesRegex(ValueError, "leaves out the frozen tensor codes"):
+                flameedge.load(other, self.path)
+
+    def test_a_round_may_round_a_frozen_weight_but_not_train_it(self) -> None:
+        model = Layer(True, inner=(Layer(False), Layer(True)))
+        with one_site(), self.assertRaisesRegex(ValueError, "0.kernel has changed"):
+            for turn in flameedge.rounds(model, rows=1):
+                model.weights[0].values += 2e-7 if turn.number < 3 else 1e-4
+        self.assertEqual(turn.number, 3)
 
 
 class WithoutAgentTests(unittest.TestCase):

@@ -5,6 +5,7 @@ using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Loops;
 using FlameEdge.Parameters;
+using FlameEdge.Parameters.Tensors;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -24,8 +25,8 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
 
     private string Trainer => context.Job.Model?.Trainer ?? "";
 
-    /// <summary>Checks that the worker's loop fits the model, and loads the whole file into it.</summary>
-    /// <exception cref="ModelMismatchException">The loop lacks a tensor of the file, or has another shape.</exception>
+    /// <summary>Checks that the worker's loop fits the model, and loads the file into it.</summary>
+    /// <exception cref="ModelMismatchException">The loop lacks a tensor of the file, or has another shape or frozen base.</exception>
     public static async Task<LocalLoop> OpenAsync(RoleContext context, OwnModel model, CancellationToken cancellationToken)
     {
         var loop = context.OwnLoop ?? throw new TopologyException($"{context.Worker.Id} has no loop; run it with JobRunner");
@@ -67,6 +68,15 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
         {
             throw Failed(
                 "has not read the round's proximal, so it leaves out the job's proximal term; add the term to its loss, or use fedavg"
+            );
+        }
+
+        if (report.ChangedFrozen is { } frozen)
+        {
+            throw Failed(
+                "has changed a frozen tensor: save the first weights while it is trainable, "
+                    + "or name it under model.freeze to keep it local. "
+                    + $"It is {PlainText.Of(PlainText.Cut(frozen, HeaderReader.LongestName))}"
             );
         }
 
@@ -210,7 +220,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
 
     private void WarnOfOwnTensors(OwnModel model)
     {
-        var shared = model.File.Header.Entries.Select(static entry => entry.Name);
+        var shared = model.File.Header.Entries.Select(static entry => entry.Name).Concat(model.Base.Names);
         if (loop.Offer.Tensors.Select(static tensor => tensor.Name).Except(shared, StringComparer.Ordinal).ToList() is [_, ..] own)
         {
             WarnOnce(

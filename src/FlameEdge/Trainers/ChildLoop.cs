@@ -38,7 +38,9 @@ internal sealed class ChildLoop(IReadOnlyList<string> command, LoopSite site) : 
 
     public async Task LoadAsync(OwnModel model, CancellationToken cancellationToken)
     {
-        await AskAsync("load", (pipe, token) => pipe.LoadAsync(model.File, token), cancellationToken);
+        // A large base takes long to read, which is not the child's time.
+        _ = await OwnThread.RunAsync(() => model.Base.Hashes, cancellationToken);
+        await AskAsync("load", (pipe, token) => LoadIntoAsync(pipe, model, token), cancellationToken);
         _model = model;
     }
 
@@ -161,13 +163,16 @@ internal sealed class ChildLoop(IReadOnlyList<string> command, LoopSite site) : 
             WeightFiles.RequireFit(model.File.Header, offer.Tensors, $"the restarted trainer '{site.Trainer}' of {site.Worker}");
             await WatchAsync(child, async token =>
             {
-                await child.Pipe.LoadAsync(model.File, token);
+                await LoadIntoAsync(child.Pipe, model, token);
                 return true;
             });
         }
 
         return child;
     }
+
+    private async Task LoadIntoAsync(ChildPipe pipe, OwnModel model, CancellationToken cancellationToken) =>
+        model.Base.Require(await pipe.LoadAsync(model, cancellationToken), site);
 
     // A heartbeat would not help, because a loop in a deadlock would still send it.
     private Task<T> WatchAsync<T>(ChildProcess child, Func<CancellationToken, Task<T>> exchange)

@@ -28,10 +28,13 @@ internal sealed record ChildHello(
     public const int Version = 1;
 }
 
-/// <summary>A request to a child. Only <c>train</c> has the other members.</summary>
+/// <summary>A request to a child. Only <c>train</c> has the members of a round.</summary>
 /// <param name="Do"><c>save</c>, <c>load</c>, <c>train</c>, <c>evaluate</c> or <c>end</c>.</param>
 internal sealed record ChildRequest(string Do)
 {
+    /// <summary>The tensors whose hashes the answer to the first <c>load</c> has.</summary>
+    public string[]? Frozen { get; init; }
+
     public int Number { get; init; }
 
     public int Seed { get; init; }
@@ -48,7 +51,14 @@ internal sealed record ChildRequest(string Do)
 /// <summary>A child's answer to a request.</summary>
 /// <param name="Numbers">What it reports; null stands for a number that is not finite.</param>
 /// <param name="HasReadProximal">True if its loop has read the round's proximal.</param>
-internal sealed record ChildAnswer(Dictionary<string, double?> Numbers, bool HasReadProximal = false);
+internal sealed record ChildAnswer(Dictionary<string, double?> Numbers, bool HasReadProximal = false)
+{
+    /// <summary>The hashes of the frozen tensors that <c>load</c> has named.</summary>
+    public Dictionary<string, string>? Hashes { get; init; }
+
+    /// <summary>A frozen tensor that the round has changed.</summary>
+    public string? Changed { get; init; }
+}
 
 /// <summary>Source-generated JSON for the messages between a worker and its child.</summary>
 [JsonSourceGenerationOptions(

@@ -25,6 +25,8 @@ internal sealed class ChildPipe(Stream pipe)
     // The first weights of a classifier of scikit-learn have its classes as metadata. Each child compares its own with them.
     private const string ClassesKey = "classes_";
 
+    private const string OtherRelease = "its flameedge.py is of another release; remove the copy beside the script";
+
     // Only the first weights of a run have a size that is not known before.
     private const long MaxSavedBytes = 16L << 30;
 
@@ -39,7 +41,7 @@ internal sealed class ChildPipe(Stream pipe)
         var hello = await ReadAsync(ChildJson.Default.ChildHello, [], cancellationToken);
         if (hello.Protocol != ChildHello.Version)
         {
-            throw new PayloadException("its flameedge.py is of another release; remove the copy beside the script");
+            throw new PayloadException(OtherRelease);
         }
 
         WeightTensor[] tensors =
@@ -63,7 +65,8 @@ internal sealed class ChildPipe(Stream pipe)
             throw new PayloadException($"its model has more than {MaxSavedBytes >> 30} GiB");
         }
 
-        Store(target, TensorHeader.Of(header.Entries, ClassesOf(header)).ToBytes(), isFirst: true);
+        var metadata = header.Metadata.Where(static entry => entry.Key != MessageKey).ToDictionary(StringComparer.Ordinal);
+        Store(target, TensorHeader.Of(header.Entries, metadata).ToBytes(), isFirst: true);
         for (var left = header.DataBytes; left > 0; left -= _piece.Length)
         {
             var part = _piece.AsMemory(0, (int)Math.Min(left, _piece.Length));
@@ -72,20 +75,26 @@ internal sealed class ChildPipe(Stream pipe)
         }
     }
 
-    /// <summary>Sends all tensors of a file, as they are stored.</summary>
-    public async Task LoadAsync(TensorFile file, CancellationToken cancellationToken)
+    /// <summary>Sends the tensors of a model's file as they are stored, but not its frozen base.</summary>
+    /// <returns>The child's hashes of that base.</returns>
+    public async Task<Dictionary<string, string>> LoadAsync(OwnModel model, CancellationToken cancellationToken)
     {
-        var metadata = ClassesOf(file.Header);
-        metadata[MessageKey] = JsonSerializer.Serialize(new ChildRequest("load"), ChildJson.Default.ChildRequest);
-        await pipe.WriteAsync(TensorHeader.Of(file.Header.Entries, metadata).ToBytes(), cancellationToken);
-        for (var at = 0L; at < file.Header.DataBytes; at += _piece.Length)
+        var metadata = ClassesOf(model.File.Header);
+        var request = new ChildRequest("load") { Frozen = [.. model.Base.Names] };
+        metadata[MessageKey] = JsonSerializer.Serialize(request, ChildJson.Default.ChildRequest);
+        await pipe.WriteAsync(TensorHeader.Of(model.Base.Others, metadata).ToBytes(), cancellationToken);
+        foreach (var entry in model.Base.Others)
         {
-            var part = _piece.AsMemory(0, (int)Math.Min(file.Header.DataBytes - at, _piece.Length));
-            file.ReadBytes(at, part.Span);
-            await pipe.WriteAsync(part, cancellationToken);
+            for (var at = 0L; at < entry.Bytes; at += _piece.Length)
+            {
+                var part = _piece.AsMemory(0, (int)Math.Min(entry.Bytes - at, _piece.Length));
+                model.File.ReadBytes(entry.Offset + at, part.Span);
+                await pipe.WriteAsync(part, cancellationToken);
+            }
         }
 
-        await ReadAsync(ChildJson.Default.ChildAnswer, [], cancellationToken);
+        var answer = await ReadAsync(ChildJson.Default.ChildAnswer, [], cancellationToken);
+        return answer.Hashes is null && model.Base.Names.Count > 0 ? throw new PayloadException(OtherRelease) : answer.Hashes ?? [];
     }
 
     /// <summary>Sends a request with values, and reads the answer.</summary>
@@ -113,7 +122,7 @@ internal sealed class ChildPipe(Stream pipe)
         }
 
         var numbers = answer.Numbers.ToDictionary(static one => one.Key, static one => one.Value ?? double.NaN, StringComparer.Ordinal);
-        return new(numbers, answer.HasReadProximal);
+        return new(numbers, answer.HasReadProximal) { ChangedFrozen = answer.Changed };
     }
 
     /// <summary>Lets the child's loop end. There is no answer.</summary>

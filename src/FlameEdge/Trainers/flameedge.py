@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import contextlib
 import gc
+import hashlib
 import io
 import json
 import math
@@ -38,6 +39,13 @@ _MAX_HEADER_BYTES = 16 << 20
 _BUFFER_BYTES = 1 << 20
 # The classes are metadata of a file, because older copies of this module refuse a tensor that they do not know.
 _CLASSES = "classes_"
+_FROZEN = "flameedge.frozen"
+_BUFFERS = "flameedge.buffers"
+_OMITTED = "flameedge.omitted"
+# Training changes nearly all values of a tensor, so a sample shows it. A hash of a large base would delay each round.
+_SAMPLE_VALUES = 4096
+# A layer of LoRA may merge its weights and separate them again, which rounds them. This is a share of the largest value.
+_ROUNDING = 1e-6
 _TYPES = {
     "F64": "<f8", "F32": "<f4", "F16": "<f2", "I64": "<i8", "I32": "<i4", "I16": "<i2", "I8": "|i1",
     "U64": "<u8", "U32": "<u4", "U16": "<u2", "U8": "|u1", "BOOL": "|b1",
@@ -101,12 +109,13 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
         # These arrays are used again in each round, because new memory would take longer than the transfer.
         values: _Arrays = {}
         classes, has_first_weights = None, False
+        frozen: list[str] = []
         while True:
             request, received = _receive(pipe, values)
             if request["do"] == "end":
                 return
             if request["do"] == "save":
-                _send(pipe, _aligned(model), {_CLASSES: _classes(model)})
+                _send(pipe, _aligned(model), {}, _metadata(model))
                 continue
 
             _put(model, received)
@@ -117,7 +126,9 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
                     if classes is None and _classes(model) is not None:
                         print("classes_ is not compared with other sites: the first weights came without it. flameedge.save writes it")
                     _require_classes(model, classes, "the file of the first weights")
-                _send(pipe, {}, {"numbers": {}})
+                asked = request.get("frozen") or []
+                frozen = frozen or asked
+                _send(pipe, {}, {"numbers": {}, "hashes": _hashes(model, asked)})
                 continue
 
             values = received
@@ -129,11 +140,13 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
 
             # The answer is after minus before, both in the model's precision. Otherwise rounding would count as training.
             _copy_out(model, values)
+            samples = _samples(model, frozen)
             turn = Round(request)
             yield turn
+            changed = _first_changed(model, samples)
             _require_classes(model, classes, "the file of the first weights")
             _subtract_from(model, values)
-            _send(pipe, values, {"numbers": turn._numbers, "has_read_proximal": turn._has_read_proximal})
+            _send(pipe, values, {"changed": changed, "numbers": turn._numbers, "has_read_proximal": turn._has_read_proximal})
 
 
 def flower(client: Any, rows: int, model: Any = None) -> None:
@@ -170,10 +183,13 @@ def flower(client: Any, rows: int, model: Any = None) -> None:
 
 
 def save(model: Any, path: str | os.PathLike[str]) -> None:
-    """Writes all tensors of a model as a safetensors file, such as a job's `model.path`."""
+    """Writes all tensors of a model as a safetensors file, such as a job's `model.path`.
+
+    The file names the tensors that are frozen at this moment. A job does not send them, so each site needs the same values.
+    """
     tensors = _aligned(model)
     with open(path, "wb") as file:
-        _write(file, tensors, {_CLASSES: _classes(model)})
+        _write(file, tensors, _metadata(model))
 
 
 def load(model: Any, path: str | os.PathLike[str]) -> None:
@@ -186,6 +202,7 @@ def load(model: Any, path: str | os.PathLike[str]) -> None:
 
     _require_classes(model, message.get(_CLASSES), str(path))
     _require_fit(model, tensors, str(path))
+    _require_base(model, message.get(_OMITTED) or {}, str(path))
     _put(model, tensors)
 
 
@@ -195,6 +212,72 @@ def _require_fit(model: Any, tensors: _Arrays, source: str) -> None:
         if shapes.get(name) != list(values.shape):
             found = f"has it with the shape {shapes[name]}" if name in shapes else "has no tensor of this name"
             raise ValueError(f"{source} has the tensor {name} with the shape {list(values.shape)}, but the model {found}")
+
+
+def _require_base(model: Any, omitted: Mapping[str, str], source: str) -> None:
+    own = _hashes(model, list(omitted))
+    for name, wanted in omitted.items():
+        if own.get(name) != wanted:
+            raise ValueError(
+                f"{source} leaves out the frozen tensor {name}, and the model does not have the values that the job used; "
+                "load the job's first weights before this file"
+            )
+
+
+def _metadata(model: Any) -> dict[str, str | None]:
+    found = {_CLASSES: _classes(model)}
+    if (kinds := _frozen_and_buffers(model)) is not None:
+        found[_FROZEN], found[_BUFFERS] = (json.dumps([name for name in _tensors(model) if name in kind]) for kind in kinds)
+    return found
+
+
+def _frozen_and_buffers(model: Any) -> tuple[set[str], set[str]] | None:
+    """The names of the frozen tensors and of the buffers. None for a model whose framework has no such kinds."""
+    if _is_torch(model) and hasattr(model, "named_parameters"):
+        # A tied tensor has several names.
+        frozen = {name for name, one in model.named_parameters(remove_duplicate=False) if not one.requires_grad}
+        return frozen, {name for name, _ in model.named_buffers(remove_duplicate=False)}
+    if not hasattr(model, "_flatten_layers"):
+        return None
+
+    # Keras lists both kinds as not trainable. A buffer was created that way, and its layer still learns. Inner layers come last.
+    is_buffer = {}
+    for layer in model._flatten_layers():
+        created_trainable = {id(one) for one in getattr(layer, "_trainable_variables", [])}
+        is_buffer.update({id(one): layer.trainable and id(one) not in created_trainable for one in layer.weights})
+    learned = {id(one) for one in model.trainable_weights}
+    others = {name: is_buffer[id(one)] for name, one in _tensors(model).items() if id(one) not in learned}
+    buffers = {name for name in others if others[name]}
+    return set(others) - buffers, buffers
+
+
+def _hashes(model: Any, names: list[str]) -> dict[str, str]:
+    """The first half of the SHA-256 of each named tensor that the model has, as float32 or int64."""
+    tensors, found = _tensors(model), {}
+    for name in filter(tensors.__contains__, names):
+        values, digest = _array(tensors[name]).reshape(-1), hashlib.sha256()
+        for at in range(0, values.size, _BUFFER_BYTES):
+            digest.update(_bytes(values[at : at + _BUFFER_BYTES].astype("<f4" if values.dtype.kind == "f" else "<i8", copy=False)))
+        found[name] = digest.hexdigest()[:32]
+    return found
+
+
+def _samples(model: Any, names: list[str]) -> _Arrays:
+    tensors, found = _tensors(model) if names else {}, {}
+    for name in names:
+        # PyTorch takes the sample on the tensor's own device.
+        values = (tensors[name] if hasattr(tensors[name], "copy_") else _array(tensors[name])).reshape(-1)
+        found[name] = _array(values[:: len(values) // _SAMPLE_VALUES | 1]).astype("<f8")
+    return found
+
+
+def _first_changed(model: Any, samples: _Arrays) -> str | None:
+    for name, after in _samples(model, list(samples)).items():
+        before = samples[name]
+        rounding = _ROUNDING * np.abs(before[np.isfinite(before)]).max(initial=0)
+        if after.shape != before.shape or not np.allclose(after, before, rtol=0, atol=rounding, equal_nan=True):
+            return name
+    return None
 
 
 def _classes(model: Any) -> str | None:
@@ -370,7 +453,7 @@ def _fill(file: Any, room: bytearray | memoryview) -> None:
 
 
 def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
-    """Reads a safetensors document, into the spare arrays where they fit. Returns its message with the classes, and its tensors."""
+    """Reads a safetensors document, into the spare arrays where they fit. Returns its message and its tensors."""
     prefix = bytearray(8)
     _fill(file, prefix)
     (length,) = struct.unpack("<Q", prefix)
@@ -381,6 +464,8 @@ def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
     header = dict(json.loads(text))
     metadata = header.pop("__metadata__", None) or {}
     message = {**json.loads(metadata.get("flameedge", "{}")), _CLASSES: metadata.get(_CLASSES)}
+    if _FROZEN in metadata:
+        message[_OMITTED] = dict(json.loads(metadata.get(_OMITTED, "{}")))
     tensors: _Arrays = {}
     end = 0
     for name, entry in sorted(header.items(), key=lambda one: list(one[1]["data_offsets"])):
@@ -415,9 +500,9 @@ def _connect() -> IO[bytes]:
         return cast(IO[bytes], link.makefile("rwb"))
 
 
-def _send(pipe: IO[bytes], tensors: _Arrays, message: Mapping[str, Any]) -> None:
+def _send(pipe: IO[bytes], tensors: _Arrays, message: Mapping[str, Any], metadata: Mapping[str, str | None] | None = None) -> None:
     try:
-        _write(pipe, tensors, {"flameedge": json.dumps(message), _CLASSES: message.get(_CLASSES)})
+        _write(pipe, tensors, {"flameedge": json.dumps(message), **(metadata or {})})
     except OSError:
         _kill_group()
 

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loops;
+using FlameEdge.Parameters.Tensors;
 using FlameEdge.Testing;
 using FlameEdge.Trainers;
 
@@ -57,6 +58,29 @@ public sealed class ChildLoopTests : IDisposable
         Assert.Contains("exit code 137", Assert.Single(_played.Said), StringComparison.Ordinal);
         Assert.Contains("the script has finished", _played.Logged);
         await NoProcessIsLeftAsync(count: 4);
+    }
+
+    [Theory]
+    [InlineData(0, "pass", null, false)]
+    [InlineData(0, "w['frozen'] += 1", "frozen", false)]
+    [InlineData(1, "pass", null, true)]
+    public async Task A_child_must_have_the_frozen_base_and_reports_a_change_of_it(byte first, string step, string? changed, bool isRefused)
+    {
+        var header = TensorHeader.Of(
+            [new("frozen", TensorType.Float32, [1]), new("w", TensorType.Float32, [2])],
+            new Dictionary<string, string> { [TensorHeader.FrozenKey] = """["frozen"]""" }
+        );
+        await File.WriteAllBytesAsync(_folder["based"], [.. header.ToBytes(), first, .. new byte[11]], Token);
+        using var model = OwnModel.Open(new() { Kind = "own", Path = _folder["based"] });
+        await using var loop = Loop(Rounds(step));
+        await loop.StartAsync(Token);
+
+        var refusal = await Record.ExceptionAsync(() => loop.LoadAsync(model, Token));
+        var report = refusal is null
+            ? await Task.Run(() => loop.Train(new() { Number = 1, Cancellation = Token }, new float[2], new float[2]), Token)
+            : null;
+
+        Assert.Equal((isRefused, changed), (refusal is ModelMismatchException, report?.ChangedFrozen));
     }
 
     [Fact]

@@ -11,6 +11,7 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
     private OwnTrainer? _trainer;
     private LoopOffer? _offer;
     private IReadOnlyList<ParameterEntry> _entries = [];
+    private FrozenBase? _base;
     private bool _isFinished;
 
     public LoopOffer Offer => _offer ?? throw new InvalidOperationException("The loop has not started.");
@@ -28,8 +29,10 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
 
     public Task LoadAsync(OwnModel model, CancellationToken cancellationToken)
     {
+        model.Base.Require(HashesOf(model.Base, cancellationToken), site);
         _entries = model.Layout.Entries;
-        Guard("its weights", () => WeightFiles.Load(Trainer.Weights, model.File), cancellationToken);
+        _base = model.Base;
+        Guard("its weights", () => WeightFiles.Load(Trainer.Weights, model.File, model.Base.Others), cancellationToken);
         return Task.CompletedTask;
     }
 
@@ -43,7 +46,10 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
         Guard(nameof(OwnTrainer.Train), () => numbers = Trainer.Train(round), round.Cancellation);
         round.Cancellation.ThrowIfCancellationRequested();
         Guard("its weights", () => SubtractFromWeights(change.Span), round.Cancellation);
-        return new(numbers ?? [], round.WasProximalRead);
+        return new(numbers ?? [], round.WasProximalRead)
+        {
+            ChangedFrozen = _base?.DifferentIn(HashesOf(_base, round.Cancellation)).FirstOrDefault(),
+        };
     }
 
     public IReadOnlyDictionary<string, double> Evaluate(ReadOnlyMemory<float> values, CancellationToken cancellationToken)
@@ -100,6 +106,13 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
             },
             CancellationToken.None
         );
+    }
+
+    private Dictionary<string, string> HashesOf(FrozenBase frozen, CancellationToken cancellationToken)
+    {
+        Dictionary<string, string> hashes = [];
+        Guard("its weights", () => hashes = frozen.HashesIn(Trainer.Weights), cancellationToken);
+        return hashes;
     }
 
     private void Write(ReadOnlySpan<float> values)

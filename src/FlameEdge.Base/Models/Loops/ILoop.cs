@@ -15,7 +15,8 @@ internal interface ILoop : IAsyncDisposable
     /// <summary>Writes the loop's present weights as a safetensors document. The stream must be seekable.</summary>
     Task SaveAsync(Stream target, CancellationToken cancellationToken);
 
-    /// <summary>Loads the whole file of a model that fits <see cref="Offer"/>. Later values have this model's layout.</summary>
+    /// <summary>Loads the file of a model that fits <see cref="Offer"/>, but not its frozen base. Later values have its layout.</summary>
+    /// <exception cref="ModelMismatchException">The loop has another frozen base.</exception>
     Task LoadAsync(OwnModel model, CancellationToken cancellationToken);
 
     /// <summary>Trains from <paramref name="values"/>, and writes the weights after the round minus those before.</summary>
@@ -42,4 +43,8 @@ internal sealed record LoopOffer(IReadOnlyList<WeightTensor> Tensors, long Rows,
 /// <summary>What a loop reports of a round.</summary>
 /// <param name="Numbers">Its <c>loss</c> and <c>steps</c>, if it gives them.</param>
 /// <param name="HasReadProximal">True if it has read the strength of the proximal term.</param>
-internal sealed record LoopReport(IReadOnlyDictionary<string, double> Numbers, bool HasReadProximal);
+internal sealed record LoopReport(IReadOnlyDictionary<string, double> Numbers, bool HasReadProximal)
+{
+    /// <summary>A tensor of the frozen base that the round has changed; null if there is none.</summary>
+    public string? ChangedFrozen { get; init; }
+}

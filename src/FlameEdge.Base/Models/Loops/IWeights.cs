@@ -29,6 +29,13 @@ public sealed record WeightTensor(string Name, IReadOnlyList<int> Shape)
     /// <summary>True for whole numbers and truth values. They are loaded once, and never averaged.</summary>
     public bool IsInteger { get; init; }
 
+    /// <summary>True for a parameter that does not learn. A job neither sends nor changes it, so all sites need the same values.</summary>
+    /// <remarks>The file of the first weights stores this, and <see cref="IsBuffer"/>.</remarks>
+    public bool IsFrozen { get; init; }
+
+    /// <summary>True for a statistic without a gradient, such as a running mean. It is averaged, without the server's optimizer.</summary>
+    public bool IsBuffer { get; init; }
+
     /// <summary>True for a plain array, which takes a tensor of any shape with the same number of values.</summary>
     internal bool IsFlat { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -12,8 +14,14 @@ internal static class OmittedTensors
     /// <summary>The key of a JSON object with the hash of each such tensor, by name.</summary>
     public const string Key = "flameedge.omitted";
 
+    private const int HashBytes = 16;
+
     /// <summary>The hash of a tensor's values, as float32 or int64.</summary>
-    public static string HashOf(ReadOnlySpan<byte> values) => Convert.ToHexStringLower(SHA256.HashData(values).AsSpan(0, 16));
+    public static string HashOf(ReadOnlySpan<byte> values) => Convert.ToHexStringLower(SHA256.HashData(values).AsSpan(0, HashBytes));
+
+    /// <summary>The same hash of a tensor in a file, which is read in pieces.</summary>
+    public static string HashOf(TensorFile file, TensorEntry entry) =>
+        entry.Type.IsFloat ? HashAs<float>(file, entry) : HashAs<long>(file, entry);
 
     public static string TextOf(Dictionary<string, string> hashes) =>
         JsonSerializer.Serialize(hashes, OmittedJson.Default.DictionaryStringString);
@@ -48,6 +56,22 @@ internal static class OmittedTensors
                 );
             }
         }
+    }
+
+    private static string HashAs<T>(TensorFile file, TensorEntry entry)
+        where T : struct, INumberBase<T>
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var count = entry.Count;
+        var piece = new T[Math.Min(count, TensorFile.PieceBytes / sizeof(long))];
+        for (var at = 0; at < count; at += piece.Length)
+        {
+            var part = piece.AsSpan(0, Math.Min(piece.Length, count - at));
+            file.Read(entry with { Offset = entry.Offset + ((long)at * entry.Type.Size) }, part);
+            hash.AppendData(MemoryMarshal.AsBytes(part));
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset().AsSpan(0, HashBytes));
     }
 }
 

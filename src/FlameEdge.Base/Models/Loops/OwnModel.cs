@@ -26,6 +26,9 @@ internal sealed class OwnModel : ITrainer, IModelExporter
 
     private readonly Dictionary<string, TensorEntry> _stored;
 
+    // Null for a file that does not list its buffers. The usual endings of their names then decide.
+    private readonly HashSet<string>? _buffers;
+
     // Empty while the values are those of the file.
     private ReadOnlyMemory<float> _values;
 
@@ -33,11 +36,14 @@ internal sealed class OwnModel : ITrainer, IModelExporter
     {
         File = file;
         _stored = file.Header.Entries.ToDictionary(static entry => entry.Name, StringComparer.Ordinal);
+        _buffers = TensorKinds.NamesOf(file.Header, TensorKinds.BuffersKey);
         List<string> names =
         [
             .. _stored.Keys.Where(name => _stored[name].Type.IsFloat).OrderBy(KindOf).ThenBy(static name => name, StringComparer.Ordinal),
         ];
-        var learned = names.Except(FrozenTensors.Of(model, names), StringComparer.Ordinal).Select(name => _stored[name]).ToList();
+        var named = FrozenTensors.Of(model, names);
+        Base = new(file, named);
+        var learned = names.Where(name => !named.Contains(name) && !Base.Names.Contains(name)).Select(name => _stored[name]).ToList();
         if (learned.Sum(static entry => (long)entry.Count) is not (> 0 and <= HeaderReader.MaxValues) and var count)
         {
             throw new ModelMismatchException(
@@ -47,12 +53,15 @@ internal sealed class OwnModel : ITrainer, IModelExporter
         }
 
         Layout = ParameterLayout
-            .Of(learned.Select(static entry => (entry.Name, entry.Shape, KindOf(entry.Name))))
+            .Of(learned.Select(entry => (entry.Name, entry.Shape, KindOf(entry.Name))))
             .WithVariances(static name => EndsWith(name, s_variances));
     }
 
     /// <summary>The job's file, with the first values.</summary>
     public TensorFile File { get; }
+
+    /// <summary>The frozen tensors that each site has itself.</summary>
+    public FrozenBase Base { get; }
 
     public ParameterLayout Layout { get; }
 
@@ -160,11 +169,13 @@ internal sealed class OwnModel : ITrainer, IModelExporter
 
     private static InvalidOperationException OnlyTheLoop() => new("Only the user's loop trains and scores a model of kind 'own'.");
 
-    private static ParameterKind KindOf(string name) =>
-        EndsWith(name, s_means) || EndsWith(name, s_variances) ? ParameterKind.Buffer : ParameterKind.Trainable;
-
     private static bool EndsWith(string name, string[] endings) =>
         Array.Exists(endings, ending => name.EndsWith(ending, StringComparison.Ordinal));
+
+    private ParameterKind KindOf(string name) =>
+        _buffers?.Contains(name) ?? (EndsWith(name, s_means) || EndsWith(name, s_variances))
+            ? ParameterKind.Buffer
+            : ParameterKind.Trainable;
 
     // Masks of attention hold minus infinity. The change of such a value is not a number, so each update would be refused.
     private void ReadFirst(ParameterEntry entry, Span<float> values)

@@ -82,7 +82,7 @@ public static class WeightFiles
 
     internal static void Save(IWeights weights, Stream target)
     {
-        var header = TensorHeader.Aligned(weights.Tensors.Select(EntryOf));
+        var header = TensorHeader.Aligned(weights.Tensors.Select(EntryOf), TensorKinds.MetadataOf(weights.Tensors));
         target.Write(header.ToBytes());
         foreach (var entry in header.Entries)
         {

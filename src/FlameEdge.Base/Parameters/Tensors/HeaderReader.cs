@@ -22,6 +22,9 @@ internal static class HeaderReader
     /// <summary>The most values of a tensor. As float32, they fit an array of bytes.</summary>
     public const int MaxValues = 500_000_000;
 
+    /// <summary>The most values of a tensor in a file that lists its frozen tensors. Their number fits an <see cref="int"/>.</summary>
+    public const int MaxFrozenValues = 2_000_000_000;
+
     /// <summary>The size of the JSON that follows the prefix.</summary>
     /// <exception cref="PayloadException">No header has this size.</exception>
     public static int LengthOf(ReadOnlySpan<byte> prefix) =>
@@ -51,11 +54,14 @@ internal static class HeaderReader
             throw new PayloadException($"it has more than {MaxTensors} tensors");
         }
 
+        // A frozen tensor is read only in pieces. The embedding of a language model can have more values than a trained tensor may.
+        var metadata = MetadataOf(root);
+        var maxValues = metadata.ContainsKey(TensorHeader.FrozenKey) ? MaxFrozenValues : MaxValues;
         List<TensorEntry> entries =
         [
             .. root.EnumerateObject()
                 .Where(static member => !member.NameEquals(TensorHeader.MetadataKey))
-                .Select(static member => EntryOf(member.Name, member.Value))
+                .Select(member => EntryOf(member.Name, member.Value, maxValues))
                 .OrderBy(static entry => entry.Offset)
                 .ThenBy(static entry => entry.Bytes),
         ];
@@ -66,7 +72,7 @@ internal static class HeaderReader
                 entry.Offset == end ? entry.Bytes : throw new PayloadException($"tensor '{entry.Name}' overlaps another, or follows a gap");
         }
 
-        return new(entries, MetadataOf(root));
+        return new(entries, metadata);
     }
 
     private static Dictionary<string, string> MetadataOf(JsonElement root) =>
@@ -76,7 +82,7 @@ internal static class HeaderReader
                 .ToDictionary(static text => text.Name, static text => text.Value.GetString() ?? "", StringComparer.Ordinal)
             : new(StringComparer.Ordinal);
 
-    private static TensorEntry EntryOf(string name, JsonElement tensor)
+    private static TensorEntry EntryOf(string name, JsonElement tensor, int maxValues)
     {
         if (name.Length > LongestName)
         {
@@ -89,7 +95,7 @@ internal static class HeaderReader
                 $"tensor '{name}' has the type '{Excerpt.Of(word)}'; "
                     + $"known are {string.Join(", ", TensorType.All.Select(known => known.Name))}"
             );
-        var entry = new TensorEntry(name, type, ShapeOf(name, tensor.GetProperty("shape")));
+        var entry = new TensorEntry(name, type, ShapeOf(name, tensor.GetProperty("shape"), maxValues));
         var offsets = tensor.GetProperty("data_offsets");
         return offsets.GetArrayLength() == 2 && offsets[0].GetInt64() is >= 0 and var from && offsets[1].GetInt64() - entry.Bytes == from
             ? entry with
@@ -99,7 +105,7 @@ internal static class HeaderReader
             : throw new PayloadException($"the data_offsets of tensor '{name}' do not fit its shape and type");
     }
 
-    private static int[] ShapeOf(string name, JsonElement sizes)
+    private static int[] ShapeOf(string name, JsonElement sizes, int maxValues)
     {
         int[] shape = [.. sizes.EnumerateArray().Take(MaxRank + 1).Select(static size => size.GetInt32())];
 
@@ -107,10 +113,10 @@ internal static class HeaderReader
         return
             shape.Length <= MaxRank
             && Array.TrueForAll(shape, static size => size >= 0)
-            && shape.Aggregate(1.0, static (product, size) => product * Math.Max(1, size)) <= MaxValues
+            && shape.Aggregate(1.0, static (product, size) => product * Math.Max(1, size)) <= maxValues
             ? shape
             : throw new PayloadException(
-                $"tensor '{name}' has a negative size, more than {MaxRank} dimensions or more than {MaxValues} values"
+                $"tensor '{name}' has a negative size, more than {MaxRank} dimensions or more than {maxValues} values"
             );
     }
 }

@@ -16,6 +16,9 @@ internal sealed record TensorHeader(IReadOnlyList<TensorEntry> Entries, IReadOnl
     /// <summary>The header's key for the texts.</summary>
     public const string MetadataKey = "__metadata__";
 
+    /// <summary>The key of a text that lists the tensors which the model's framework has frozen.</summary>
+    public const string FrozenKey = "flameedge.frozen";
+
     /// <summary>The size of all values.</summary>
     public long DataBytes => Entries is [.., var last] ? last.Offset + last.Bytes : 0;
 

@@ -7,6 +7,7 @@ using FlameEdge.Files;
 using FlameEdge.JobFile;
 using FlameEdge.Models.Loops;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Client.Jobs;
@@ -24,6 +25,9 @@ internal sealed record JobParcel(
 )
 {
     private const long LargestFile = 512L << 20;
+
+    /// <summary>The frozen base that is not sent: its hashes as text, and its local file. Null if the job has none.</summary>
+    public (string Hashes, string Path)? Base { get; private init; }
 
     /// <summary>Reads a job and packs it.</summary>
     /// <inheritdoc cref="Of"/>
@@ -55,7 +59,7 @@ internal sealed record JobParcel(
     /// agents.
     /// </summary>
     /// <exception cref="DatasetException">A file is missing or too large.</exception>
-    /// <exception cref="ModelMismatchException">The model file is not a valid model.</exception>
+    /// <exception cref="ModelMismatchException">The model file is not a valid model, or is too large for the job's messages.</exception>
     public static JobParcel Of(JobReading reading, string path, bool isWithData)
     {
         var root = reading.Text
@@ -73,7 +77,19 @@ internal sealed record JobParcel(
         var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
-        Pack(text["model"], "path", ReaderOf(reading.Plan?.Job.Model, isWithData));
+        var job = reading.Plan!.Job; // A reading that has a text also has a plan.
+        var readModel = ReaderOf(job.Model, isWithData);
+        JobSizes.Require(job);
+        var trained = WithoutBase(job.Model);
+        if (trained is { } sent && text["model"] is JsonObject model)
+        {
+            model["path"] = JsonValue.Create(Added(sent.Base.Path, sent.Content, () => sent.Content));
+        }
+        else
+        {
+            Pack(text["model"], "path", readModel);
+        }
+
         foreach (var dataset in isWithData ? (text["datasets"] as JsonArray)?.OfType<JsonObject>() ?? [] : [])
         {
             Pack(dataset, "path", DataFolder.Everywhere.ReadAllBytes);
@@ -85,12 +101,10 @@ internal sealed record JobParcel(
             }
         }
 
-        return new(
-            reading.Plan!.Job.Name,
-            JsonSerializer.SerializeToElement(text, Control.Fleet.FleetJson.Default.JsonObject),
-            files,
-            content
-        ); // A reading that has a text also has a plan.
+        return new(job.Name, JsonSerializer.SerializeToElement(text, Control.Fleet.FleetJson.Default.JsonObject), files, content)
+        {
+            Base = trained?.Base,
+        };
 
         void Pack(JsonNode? owner, string key, Func<string, byte[]> read)
         {
@@ -107,31 +121,50 @@ internal sealed record JobParcel(
         string Packed(string file, Func<string, byte[]> read)
         {
             var source = Path.Combine(folder, file);
-            if (Directory.Exists(source))
-            {
-                throw new DatasetException(
-                    $"{source} is a folder, which is not sent with a job; copy it to the gateways and declare it there"
-                );
-            }
+            return Added(source, ContentOf(source, read), () => read(source));
+        }
 
-            if (
-                !File.Exists(source)
-                || new FileInfo(source).Length > LargestFile
-                || read(source) is not { LongLength: <= LargestFile } bytes
-            )
-            {
-                throw new DatasetException(
-                    $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; "
-                        + "correct the path in the job, or copy it to the gateways and declare it there"
-                );
-            }
-
+        string Added(string source, byte[] bytes, Func<byte[]> readAgain)
+        {
             var hash = ContentExchange.HashOf(bytes);
             var name = $"files/{hash[..12]}/{Path.GetFileName(source)}";
             files[name] = hash;
-            content[hash] = () => read(source);
+            content[hash] = readAgain;
             return name;
         }
+    }
+
+    private static byte[] ContentOf(string source, Func<string, byte[]> read)
+    {
+        if (Directory.Exists(source))
+        {
+            throw new DatasetException($"{source} is a folder, which is not sent with a job; copy it to the gateways and declare it there");
+        }
+
+        return File.Exists(source) && new FileInfo(source).Length <= LargestFile && read(source) is { LongLength: <= LargestFile } bytes
+            ? bytes
+            : throw new DatasetException(
+                $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; "
+                    + "correct the path in the job, or copy it to the gateways and declare it there"
+            );
+    }
+
+    // Null unless the model is an own loop's, and has a frozen base.
+    private static (byte[] Content, (string Hashes, string Path) Base)? WithoutBase(ModelSpec? model)
+    {
+        if (model is not { IsOnlyWeights: true, Path: { } path })
+        {
+            return null;
+        }
+
+        using var own = OwnModel.Open(model);
+        return own.Base.Others.Count == own.File.Header.Entries.Count ? null
+            : own.Base.Others.Sum(static entry => entry.Bytes) <= LargestFile
+                ? (own.Base.FileWithout(), (OmittedTensors.TextOf(own.Base.Hashes), path))
+            : throw new DatasetException(
+                $"{path} has more than {LargestFile >> 20} MB of tensors that are trained or named under model.freeze; "
+                    + "freeze more of them in the network itself, and save it again"
+            );
     }
 
     private static Func<string, byte[]> ReaderOf(ModelSpec? model, bool isWithData)

@@ -12,6 +12,11 @@ internal static class JobSubmission
     /// <exception cref="Diagnostics.JobFailedException">The controller does not answer.</exception>
     public static async Task<JobStatus> SendAsync(OperatorSession session, JobParcel parcel, CancellationToken cancellationToken)
     {
+        if (parcel.Base is var (hashes, path))
+        {
+            StartFiles.Remember(hashes, path);
+        }
+
         await using var backend = new MqttChannelBackend(session.Session);
         await using var serving =
             parcel.Files.Count == 0 ? null : await ServeAsync(parcel, session, backend, cancellationToken).ConfigureAwait(false);

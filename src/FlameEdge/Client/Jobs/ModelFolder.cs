@@ -23,8 +23,8 @@ internal static class ModelFolder
         foreach (var (index, model) in models.Index())
         {
             var (files, notes) = await FilesOfAsync(job, model);
-            lines.AddRange(index == 0 ? Write(folder, files) : []);
-            lines.AddRange(models.Count > 1 ? Write(Path.Combine(folder, model.Name), files) : []);
+            lines.AddRange(index == 0 ? Write(folder, files, folder) : []);
+            lines.AddRange(models.Count > 1 ? Write(Path.Combine(folder, model.Name), files, folder) : []);
             lines.AddRange(notes);
             if (models.Count > 1)
             {
@@ -87,16 +87,24 @@ internal static class ModelFolder
         }
     }
 
-    private static List<string> Write(string folder, Dictionary<string, ReadOnlyMemory<byte>> files)
+    private static List<string> Write(string folder, Dictionary<string, ReadOnlyMemory<byte>> files, string top)
     {
         Directory.CreateDirectory(folder);
-        List<string> paths = [];
+        List<string> lines = [];
         foreach (var (name, content) in files.Where(static file => !file.Value.IsEmpty))
         {
-            paths.Add(Path.GetFullPath(Path.Combine(folder, name)));
-            DurableFile.Write(paths[^1], new ReadOnlySequence<byte>(content));
+            var path = Path.GetFullPath(Path.Combine(folder, name));
+            lines.Add(path);
+            if (name != OwnModel.ResultFile)
+            {
+                DurableFile.Write(path, new ReadOnlySequence<byte>(content));
+            }
+            else if (StartFiles.Write(path, content, top) is { } note)
+            {
+                lines.Add(note);
+            }
         }
 
-        return paths;
+        return lines;
     }
 }
