@@ -104,6 +104,9 @@ internal sealed class FailedCells((double Least, double Most)[] ranges, int valu
     public static bool IsOutside(double value, (double Least, double Most) range) =>
         double.IsFinite(value) && (value < range.Least || value > range.Most);
 
+    /// <summary>True if a feature's value is a failed read.</summary>
+    public bool Has(int feature, double value) => IsOutside(value, ranges[feature / valuesPerScale]);
+
     /// <summary>Replaces each failed read in whole rows with the nearest sound value, for the sums of a scale.</summary>
     public void Replace(Span<double> rows)
     {

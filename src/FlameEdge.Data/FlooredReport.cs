@@ -25,6 +25,10 @@ internal static class FlooredReport
             report = report with { HasFailedReads = FailedCells.In(chosen.Table, chosen.Rows) is not null };
         }
 
+        report = report with
+        {
+            Cells = LearnedCellSearch.Of(report, SparseFeatures.Without(floor, chosen.Table, counts), chosen.Rows, floor),
+        };
         if (report is { Labels: LabelKind.Bands, Bands: { } limits, IsScored: false, PredictsInput: false })
         {
             var found = chosen.Rows.CountBy(row => chosen.Table.Labels[row]).ToDictionary();

@@ -109,7 +109,7 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// </param>
     /// <exception cref="ArgumentException">
     /// A column is missing, or its value is of another kind than the model learned from, is too large, or can be read in two ways, as
-    /// <c>"1,234"</c> can. The message names the column.
+    /// <c>"1,234"</c> can. Or the time has another UTC offset than a forecast has learned. The message names the column.
     /// </exception>
     /// <exception cref="InvalidOperationException">
     /// The model takes images, or needs many rows of a machine to know its usual values: use
@@ -157,7 +157,7 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// folder of pictures or recordings.
     /// </param>
     /// <param name="cancellationToken">Ends the stream.</param>
-    /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>
+    /// <exception cref="DatasetException">The file is missing or broken, lacks a column, or has another rate or clock.</exception>
     /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
     public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default) =>
         PredictAsync(csvFile, encoding: null, cancellationToken);
@@ -168,11 +168,26 @@ public sealed partial class FlameEdgeModel : IDisposable
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="DatasetException">The file is missing or broken, lacks most columns, or has another encoding.</exception>
     /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
-    public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, string? encoding, CancellationToken cancellationToken = default)
+    public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, string? encoding, CancellationToken cancellationToken = default) =>
+        PredictAsync(csvFile, encoding, timeZone: null, cancellationToken);
+
+    /// <summary>Predicts each row of a table whose times are on another clock than a forecast has learned, in its order.</summary>
+    /// <param name="csvFile">A CSV or JSON file with the columns that the model learned from, in any order.</param>
+    /// <param name="encoding">The file's code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="timeZone">The zone of the training files. Times in UTC or with an offset are converted to it; null for none.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
+    /// <exception cref="DatasetException">The file is missing or broken, lacks most columns, or has another encoding or clock.</exception>
+    /// <exception cref="ObjectDisposedException">The model was disposed before the stream began.</exception>
+    public IAsyncEnumerable<Prediction> PredictAsync(
+        string csvFile,
+        string? encoding,
+        TimeZoneInfo? timeZone,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(csvFile);
         _calls.ThrowIfClosed();
-        return RowsAsync(csvFile, new() { Encoding = encoding }, cancellationToken);
+        return RowsAsync(csvFile, new() { Encoding = encoding, Zone = timeZone }, cancellationToken);
     }
 
     /// <summary>

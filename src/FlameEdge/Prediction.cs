@@ -5,8 +5,8 @@ namespace FlameEdge;
 
 /// <summary>What a model predicts for a row.</summary>
 /// <param name="Class">
-/// The most probable class, a favored rare one, or the choice of thresholds. Null if the model predicts values, or if a value is missing
-/// and has no replacement, or is a failed read such as 65535.
+/// The most probable class, a favored rare one, or the choice of thresholds. Null if the model predicts values, or if the class depends
+/// on a missing value, an unknown text, or a failed read such as 65535.
 /// </param>
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
 /// <param name="Values">

@@ -60,11 +60,7 @@ public class ModelPredictTests : Tool
             """.ReplaceLineEndings("\n"),
             output
         );
-        Assert.Equal(
-            $"warning: values are missing: 'pressure' at {rows}:5. "
-                + "These predictions rest on the other columns, and may be wrong even at a high confidence.",
-            error.TrimEnd()
-        );
+        Assert.Empty(error);
     }
 
     [Theory]
@@ -81,15 +77,15 @@ public class ModelPredictTests : Tool
 
         Assert.Equal(["62.5,999,worn,0.7311", $"{code},1000,,", $"{code},1000,,"], output.TrimEnd().Split('\n')[1..]);
         Assert.Equal(
-            $"warning: rows with a failed read get no prediction: 'temperature' in 2 rows, first at {rows}:3 with {code}. "
-                + "To predict from the other columns, leave such cells empty.",
+            $"warning: rows get no class if it depends on an unknown cell: 'temperature' in 2 rows, first at {rows}:3 with {code}. "
+                + "Fill in these values.",
             error.TrimEnd()
         );
     }
 
     [Theory]
     [InlineData("412", false, 0)] // No logger's code.
-    [InlineData("65535", true, 0)] // The model may know it as a class.
+    [InlineData("65535", true, 0)] // A stored model that lists no failed reads may know it as a class.
     [InlineData("999", false, 1_000_000)] // Five of the learned rows may have had it.
     public async Task A_far_value_that_may_be_real_gets_a_class_and_is_named(string value, bool hasFailedReads, long learned)
     {
@@ -111,13 +107,13 @@ public class ModelPredictTests : Tool
         using var predictor = Predictor.Open(path);
         using var live = LiveClassifier.OpenerWith([])(await File.ReadAllBytesAsync(path, token), "m", ["temperature", "pressure"], []);
 
-        var ofFile = await model.PredictAsync(Write("new.csv", "temperature,pressure\n70,65535\n"), token).SingleAsync(token);
+        var ofFile = await model.PredictAsync(Write("new.csv", "temperature,pressure\n65535,1000\n"), token).SingleAsync(token);
 
         Assert.Null(ofFile.Class);
         Assert.Null(
-            model.Predict(new Dictionary<string, object?>(StringComparer.Ordinal) { ["temperature"] = 70, ["pressure"] = 65535 }).Class
+            model.Predict(new Dictionary<string, object?>(StringComparer.Ordinal) { ["temperature"] = 65535, ["pressure"] = 1000 }).Class
         );
-        Assert.Equal([1, -1, 0], predictor.Predict(new(3, [70, 1000, 70, 65535, 50, 1000], [])).Select(static one => one.Index));
+        Assert.Equal([1, -1, 0], predictor.Predict(new(3, [70, 1000, 65535, 1000, 50, 1000], [])).Select(static one => one.Index));
         Assert.Equal("worn", live.Classify([32767, 1000])?.Class);
     }
 
@@ -179,12 +175,9 @@ public class ModelPredictTests : Tool
         Assert.True(exit == ExitCode.Ok, error);
         var rows = output.Trim().Split('\n');
         Assert.Equal("pressure,Temperature,state,note,class,confidence", rows[0]);
-        Assert.Equal(
-            ["worn,0.9820", "healthy,0.9820", "healthy,0.5000"],
-            rows.Skip(1).Select(row => string.Join(',', row.Split(',')[^2..]))
-        );
+        Assert.Equal(["worn,0.9820", "healthy,0.9820", ","], rows.Skip(1).Select(row => string.Join(',', row.Split(',')[^2..])));
         Assert.Contains(",\"a,\"\"b\"\"\",", rows[2], StringComparison.Ordinal);
-        Assert.Contains("accuracy 1.0000 on 2 rows", error, StringComparison.Ordinal);
+        Assert.Contains("accuracy 1.0000 on 1 rows", error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -61,6 +61,58 @@ public sealed class CalendarTests : TimedFiles
         Assert.Contains("(at)", Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(["1,7"], "x,level"), model)).Message);
     }
 
+    [Theory]
+    [InlineData("-06:00", "2025-05-20T13:30-05:00", true)]
+    [InlineData("-06:00", "2025-05-20 13:30", true)]
+    [InlineData("-06:00", "2025-05-20T13:30Z", false)]
+    [InlineData("-06:00", "20.05.2025 13:30 CEST", false)]
+    [InlineData("-06:00", "1747747800", false)]
+    [InlineData("+01:00", "2025-05-20T13:30+02:00", true)]
+    [InlineData("+01:00", "2025-05-20T13:30+02:30", false)]
+    [InlineData("+01:00", "2025-05-20T13:30+00:00", true)]
+    [InlineData("+01:00 +02:00", "2025-05-20T13:30+00:00", false)]
+    [InlineData("Z", "2025-05-20T13:30+02:00", false)]
+    public void A_file_whose_offset_is_far_from_the_learned_ones_is_refused(string learned, string time, bool fits)
+    {
+        var offsets = learned.Split(' ');
+        var model = Learned(
+            Dated(offsets.SelectMany((offset, day) => new[] { $"2025-05-1{day}T13:30{offset},7", $"2025-05-1{day}T13:40{offset},8" }))
+        );
+
+        var refusal = Record.Exception(() => MeasuredFile.Read(FileOf([$"{time},7"]), model));
+
+        Assert.Equal(fits ? null : true, refusal?.Message.Contains("--time-zone", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("2025-01-20T03:30Z", 21.5, 6)]
+    [InlineData("2025-05-20T15:30+02:00", 8.5, 1)]
+    [InlineData("1747747800", 8.5, 1)]
+    [InlineData("2025-05-20 13:30", 13.5, 1)]
+    public void A_named_zone_converts_times_with_an_offset(string time, float hour, int day)
+    {
+        var model = Learned(Dated(["2025-01-20T13:30-06:00,7", "2025-01-20T13:40-06:00,8"]));
+
+        var file = MeasuredFile.Read(FileOf([$"{time},7"]), model, new() { Zone = TimeZoneInfo.FindSystemTimeZoneById("America/Chicago") });
+
+        Assert.Equal([7, hour, day], file.Rows(0, 1).Numbers);
+        Assert.Empty(file.Warnings);
+    }
+
+    [Fact]
+    public void A_wrong_zone_is_refused_and_so_is_a_late_offset_in_a_long_file()
+    {
+        var model = Learned(Dated(["2025-01-20T13:30Z,7", "2025-01-20T13:40Z,8"]));
+        var rows = Enumerable.Range(0, 30_000).Select(static row => $"{At(10 * row)}{(row < 29_999 ? "+01:00" : "-06:00")},7");
+        var zone = TimeZoneInfo.FindSystemTimeZoneById("America/Chicago");
+
+        var late = Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(rows), model));
+        var wrong = Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(["2025-01-20T13:30Z,7"]), model, new() { Zone = zone }));
+
+        Assert.Contains("its times are in UTC-06:00 and UTC+01:00, but the model has learned the hour in UTC;", late.Message);
+        Assert.Contains("in America/Chicago its times are in UTC-06:00", wrong.Message);
+    }
+
     private SourceSpec Dated(IEnumerable<string> rows, string time = "at") =>
         Source(rows, $"{time},level") with
         {

@@ -289,6 +289,32 @@ public sealed class RowValueTests : IDisposable
     }
 
     [Fact]
+    public async Task A_time_on_another_clock_is_refused_until_it_is_converted()
+    {
+        using var model = new MadeModel(Forecast(["time"]) with { UtcOffsets = [-360] });
+        using var folder = new TemporaryFolder();
+        var token = TestContext.Current.CancellationToken;
+        var zone = TimeZoneInfo.FindSystemTimeZoneById("America/Chicago");
+        var utc = new DateTimeOffset(s_time.AddHours(6), TimeSpan.Zero);
+        object[] others =
+        [
+            utc,
+            utc.UtcDateTime,
+            "2025-01-31T20:05Z",
+            "2025-01-31T21:05+01:00",
+            "31.01.2025 21:05 CET",
+            utc.ToUnixTimeSeconds(),
+        ];
+        await File.WriteAllTextAsync(folder["new.csv"], "time,level\n2025-01-31T20:05Z,3\n", token);
+        var local = model.OfRow(("level", 3), ("time", s_time));
+
+        Assert.All(others, time => AssertRefused("time", () => model.OfRow(("level", 3), ("time", time))));
+        await Assert.ThrowsAsync<Diagnostics.DatasetException>(() => model.OfFileAsync(("level", "3"), ("time", "2025-01-31T20:05Z")));
+        Assert.Equal(local, model.OfRow(("level", 3), ("time", TimeZoneInfo.ConvertTime(utc, zone))));
+        Assert.Equal(local, (await model.Model.PredictAsync(folder["new.csv"], null, zone, token).SingleAsync(token)).Values.Values);
+    }
+
+    [Fact]
     public void An_unclear_time_is_refused_and_a_missing_one_gives_no_value()
     {
         using var model = new MadeModel(Forecast(["time"]));

@@ -41,7 +41,9 @@ class Case:
         truth = self.test[self.label]
         if self.is_number:
             return float(mean_absolute_error(truth, answers))
-        return float(f1_score(truth.astype(str), answers.astype(str), average="macro"))
+        # A row without a class counts as a miss, and not as a class of its own.
+        classes = sorted({*truth.astype(str), *answers.astype(str)} - {""})
+        return float(f1_score(truth.astype(str), answers.astype(str), labels=classes, average="macro"))
 
     def misses(self, figure: float, goal: float) -> bool:
         return figure > goal * (1 + ERROR_MARGIN) if self.is_number else figure < goal - F1_MARGIN
@@ -181,7 +183,7 @@ def of_tool(tool: Path, case: Case, seed: int) -> float:
             site.to_csv(Path(folder, name), index=False)
         case.test.drop(columns=case.label).to_csv(Path(folder, "new.csv"), index=False)
         run("run", *names, "--label", case.label, "--set", f"seed={seed}", "--simulate", "--out", "out")
-        answers = pd.read_csv(io.StringIO(run("model", "predict", "out/predictor.onnx", "new.csv")))
+        answers = pd.read_csv(io.StringIO(run("model", "predict", "out/predictor.onnx", "new.csv")), converters={"class": str})
         return case.score(answers.iloc[:, -1] if case.is_number else answers["class"])
 
 

@@ -24,6 +24,9 @@ public sealed record CsvSpec
     /// <summary>Texts and numbers that mean a missing value, in addition to the usual ones.</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
 
+    /// <summary>The zone to which the times of a file to predict are converted; null to take them as written.</summary>
+    internal TimeZoneInfo? Zone { get; init; }
+
     /// <summary>True if <see cref="Header"/> came through the broker. It must not name a row, because column names are sent.</summary>
     internal bool IsHeaderRemote { get; init; }
 }

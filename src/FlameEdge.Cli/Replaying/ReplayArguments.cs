@@ -180,7 +180,9 @@ internal sealed class ReplayArguments
             AllowMultipleArgumentsPerToken = true,
         };
 
-    private static TimeZoneInfo ZoneOf(string name) =>
+    /// <summary>The zone that <c>--time-zone</c> names.</summary>
+    /// <exception cref="TopologyException">There is no such zone.</exception>
+    public static TimeZoneInfo ZoneOf(string name) =>
         TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
             ? zone
             : throw new TopologyException(

@@ -5,6 +5,7 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Maps;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
+using FlameEdge.Cli.Replaying;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
@@ -36,40 +37,41 @@ internal static class ModelPredictVerb
                 + "or an npz file, a picture, a WAV file, or a folder",
         };
         var format = new Option<string>("--format") { Description = "format of the output", DefaultValueFactory = _ => "csv" };
-        var like = new Option<string?>("--like")
-        {
-            Description =
-                "for a model that learned with 'standardize: local': a file of the same machine that gives mean and deviation; by default ROWS",
-            HelpName = "FILE",
-        };
-        var mark = new Option<string?>("--decimal")
-        {
-            Description = "decimal mark of the files, if their numbers can be read in two ways",
-            HelpName = "MARK",
-        };
-        var times = new Option<string?>("--time-format")
-        {
-            Description = "the form of the times in an export with a row for each tag, such as 'dd/MM/yyyy HH:mm'",
-            HelpName = "FORMAT",
-        };
-        var maps = new Option<string?>("--maps")
-        {
-            Description = "for a model of good parts: a new folder for each picture with its unusual places marked",
-            HelpName = "FOLDER",
-        };
+        var like = Named(
+            "--like",
+            "FILE",
+            "for a model that learned with 'standardize: local': a file of the same machine that gives mean and deviation; by default ROWS"
+        );
+        var mark = Named("--decimal", "MARK", "decimal mark of the files, if their numbers can be read in two ways");
+        var times = Named(
+            "--time-format",
+            "FORMAT",
+            "the form of the times in an export with a row for each tag, such as 'dd/MM/yyyy HH:mm'"
+        );
+        var zone = Named(
+            "--time-zone",
+            "ZONE",
+            "for a forecast: the zone of its training files, to which times with an offset are converted"
+        );
+        var maps = Named("--maps", "FOLDER", "for a model of good parts: a new folder for each picture with its unusual places marked");
         var encoding = EncodingOption.Create();
         var thresholds = ThresholdOption.Create();
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
         verb.Add(rows);
-        Array.ForEach<Option>([format, like, mark, encoding, times, maps, thresholds], verb.Add);
+        Array.ForEach<Option>([format, like, mark, encoding, times, zone, maps, thresholds], verb.Add);
         verb.SetAction(parsed =>
         {
             using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
             var limits = ThresholdOption.Read(parsed.GetValue(thresholds), predictor);
             var drawn = parsed.GetValue(maps) is { } folder ? new PredictedMaps(predictor, folder) : null;
-            var given = new CsvSpec { DecimalMark = parsed.GetValue(mark)?[0], Encoding = parsed.GetValue(encoding) };
+            var given = new CsvSpec
+            {
+                DecimalMark = parsed.GetValue(mark)?[0],
+                Encoding = parsed.GetValue(encoding),
+                Zone = parsed.GetValue(zone) is { } name ? ReplayArguments.ZoneOf(name) : null,
+            };
             using var tables = new TemporaryTables(ExportUse.Learning);
             var options = OptionsOf(predictor.Description, given, parsed.GetValue(times));
             string TableOf(string path) =>
@@ -96,6 +98,9 @@ internal static class ModelPredictVerb
         });
         return verb;
     }
+
+    private static Option<string?> Named(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value };
 
     private static void WriteTotals(TextWriter error, FilePrediction prediction)
     {

@@ -290,6 +290,7 @@ internal sealed class CsvRows : RowTable
                 ],
             Ahead = _source.Ahead?.TotalSeconds,
             Time = _source.NeedsTime ? _source.Time : null,
+            UtcOffsets = ClockOffsets.Merge(_times.SelectMany(static line => line.Clock?.Offsets ?? [])),
             Hold = _source.NeedsTime ? _source.Hold?.TotalSeconds : null,
             Series = _times.SelectMany(static line => line.Series).Distinct().ToArray() is { Length: > 0 } series ? series : null,
             Chosen = Chosen() is { Length: > 0 } chosen ? chosen : null,

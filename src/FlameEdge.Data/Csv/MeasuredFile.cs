@@ -116,9 +116,9 @@ internal sealed class MeasuredFile : IMeasuredRows
     /// file is unpacked.
     /// </param>
     /// <param name="description">The data that the model was learned from.</param>
-    /// <param name="given">The file's decimal mark and encoding; null for neither.</param>
+    /// <param name="given">The file's decimal mark, encoding and time zone; null for none.</param>
     /// <exception cref="DatasetException">
-    /// The file is missing or broken, lacks a column of the model, has another unit, or has numbers that can be read in two ways.
+    /// The file is missing or broken, lacks a column of the model, has another unit, rate or clock, or has ambiguous numbers.
     /// </exception>
     public static MeasuredFile Read(string path, DataDescription description, CsvSpec? given = null)
     {
@@ -134,8 +134,10 @@ internal sealed class MeasuredFile : IMeasuredRows
         description = description with
         {
             Time = TimeColumns.For(description, path, form, ReadCells(() => json?.Open() ?? new(DataFolder.Everywhere, path, form))),
+            Zone = given?.Zone,
         };
         var present = new ColumnNames(form.Names);
+        var learned = description.Window;
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
         var columns = MeasuredColumns.Of(description);
@@ -156,6 +158,11 @@ internal sealed class MeasuredFile : IMeasuredRows
 
         var plainColumns = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
         var (table, timed) = ReadTable(description, plainColumns, by => ReadBy(by, spec));
+        if (window is not null && learned is not null)
+        {
+            RecordedRate.Require(table, description.Series is [var series, ..] ? series : null, learned);
+        }
+
         if (json is null && description.Csv?.DecimalMark is { } mark && table.NumericColumns.Any(static column => !column.IsSettled))
         {
             (table, timed) = ReadTable(description, plainColumns, by => ReadBy(by, spec with { DecimalMark = mark }));

@@ -246,6 +246,7 @@ internal sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCache
         DescribedFigures.Put(description, pooled) with
         {
             HasFailedReads = pooled.HasSkippedReads,
+            Cells = description.Cells ?? (pooled.HasSkippedReads ? LearnedCells.None : null),
         };
 
     private static DatasetSpec By(DatasetSpec dataset, DataDescription? description) =>

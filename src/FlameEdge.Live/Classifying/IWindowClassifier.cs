@@ -18,7 +18,7 @@ internal interface IWindowClassifier : IDisposable
     /// <summary>How many times the probability of a class counts when the model names a class. It is above 1 for a rare one.</summary>
     double WeightOf(string name) => 1;
 
-    /// <summary>The named class and its probability; null if the window lacks a value that has no substitute.</summary>
+    /// <summary>The named class and its probability; null if the window lacks a value that the class depends on.</summary>
     (string Class, double Confidence)? Classify(ReadOnlySpan<float> window);
 }
 

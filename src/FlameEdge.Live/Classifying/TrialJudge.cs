@@ -93,10 +93,16 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
             where old is not null
             select (Window: window, Old: old, New: window.Classes is { } seen ? seen.New : Named(tried, window.Input))
         ).ToList();
-        if (shown.Count(static answer => answer.New is null) is > 0 and var silent)
+
+        // A model gives no class if that depends on a missing value. It may do so for some windows, but not for many.
+        var silent = shown.FindAll(static answer => answer.New is null);
+        if (
+            silent.Exists(static answer => answer.Window.Classes is not null || !Array.Exists(answer.Window.Input, float.IsNaN))
+            || IsTooFew(shown.Count - silent.Count, shown.Count)
+        )
         {
             Compared += shown.Count;
-            return $"it has no answer for {silent} of the last {shown.Count} windows";
+            return $"it has no answer for {silent.Count} of the last {shown.Count} windows";
         }
 
         var usual = shown.Where(answer => answer.Window.IsUsual && !faults.Contains(answer.Old));

@@ -10,7 +10,7 @@ internal static class WindowFit
     /// <param name="model">The opened model. It is disposed if it is refused.</param>
     /// <param name="name">The model's name in error messages.</param>
     /// <param name="own">The dataset's windows; null for windows by time.</param>
-    /// <exception cref="ModelMismatchException">Its windows have another length.</exception>
+    /// <exception cref="ModelMismatchException">Its windows have another length or rate.</exception>
     public static IWindowClassifier Checked(IWindowClassifier model, string name, DescribedWindow? own)
     {
         if (own is { IsRaw: true } && model is IWindowedModel { Window: not { IsRaw: true } })
@@ -38,7 +38,7 @@ internal static class WindowFit
             return $", and the dataset's have {length}; write \"window\": {{ \"samples\": {learned.Samples} }} in the dataset";
         }
 
-        return learned.RateHz is { } rate && own.RateHz is { } ownRate && rate != ownRate
+        return own.RateHz is { } ownRate && new SampleRate(ownRate, ownRate).Against(learned) is { } rate
             ? $" at {rate} Hz, and the dataset has {ownRate} Hz; sample at the same rate"
             : null;
     }

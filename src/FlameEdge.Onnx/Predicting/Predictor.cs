@@ -31,6 +31,7 @@ public sealed class Predictor : IDisposable
     // It holds at most one for each thread that has predicted at the same time.
     private readonly ConcurrentQueue<OneRowRun> _idle = new();
     private StandardFigures? _figures;
+    private UnknownCells? _unknown;
 
     private Predictor(PredictorFile file, string name, IReadOnlyList<IEngine> engines)
     {
@@ -112,7 +113,15 @@ public sealed class Predictor : IDisposable
     internal FarValues FarValues => field ??= new(Description);
 
     /// <summary>True for a monitor, whose telemetry has removed the failed reads. It keeps the values of a saturated sensor.</summary>
+    /// <remarks>Set it before the first prediction.</remarks>
     internal bool TakesAllValues { get; set; }
+
+    /// <summary>Finds the unknown cells in a row; null unless the model names a class for named columns.</summary>
+    internal UnknownCells? Unknown =>
+        _unknown ??=
+            Labels.Count == 0 && Description is { Shape: null, Window: not { IsRaw: true } }
+                ? new(Description, _figures, TakesAllValues ? null : FarValues)
+                : null;
 
     /// <summary>Opens a <c>predictor.onnx</c> file.</summary>
     /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
@@ -135,6 +144,7 @@ public sealed class Predictor : IDisposable
             Description.Standardize == "local"
                 ? LocalFigures.Of(Description, rows)
                 : throw new InvalidOperationException("the model has its own mean and deviation");
+        _unknown = null;
     }
 
     /// <summary>Predicts the class of each row.</summary>
@@ -147,7 +157,7 @@ public sealed class Predictor : IDisposable
 
     /// <summary>
     /// Predicts the class of each row and the probabilities of all classes, as [rows, <see cref="Classes"/>]. The probabilities are NaN if
-    /// a value is missing and the model has no replacement, or if it is a failed read such as 65535.
+    /// the class depends on a missing value, an unknown text, or a failed read such as 65535.
     /// </summary>
     /// <inheritdoc cref="Predict(MeasuredRows)"/>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows, out float[] probabilities)
@@ -227,7 +237,18 @@ public sealed class Predictor : IDisposable
         try
         {
             Finish(run.Run(_options, _output, numbers, texts), rows: 1, outputs);
-            BlankFailedReads(numbers, rows: 1, outputs);
+            if (Unknown is not { } unknown)
+            {
+                BlankFailedReads(numbers, rows: 1, outputs);
+            }
+            else if (unknown.MayBeIn(numbers, texts))
+            {
+                Review(
+                    unknown,
+                    new(1, [.. numbers], Array.ConvertAll(texts.ToArray(), static text => new[] { text })),
+                    outputs[..OutputCount]
+                );
+            }
         }
         catch (OnnxRuntimeException error)
         {
@@ -261,13 +282,30 @@ public sealed class Predictor : IDisposable
             return [];
         }
 
+        var outputs = Compute(rows, names, out maps);
+        if (Unknown is not { } unknown)
+        {
+            BlankFailedReads(rows.Numbers, rows.Count, outputs);
+        }
+        else if (rows.Texts.Count > 0 || unknown.MayBeIn(rows.Numbers))
+        {
+            Review(unknown, rows, outputs);
+        }
+
+        return outputs;
+    }
+
+    private void Review(UnknownCells unknown, MeasuredRows rows, Span<float> probabilities) =>
+        new GuessedRows(unknown, Description.ClassWeights, guesses => Compute(guesses, _output, out _)).Review(rows, probabilities);
+
+    private float[] Compute(MeasuredRows rows, string[] names, out float[] maps)
+    {
         using var inputs = _inputs.Of(rows, _figures);
         try
         {
             using var results = _session.Run(_options, inputs.Values, names);
             var outputs = new float[rows.Count * OutputCount];
             Finish(results[0], rows.Count, outputs);
-            BlankFailedReads(rows.Numbers, rows.Count, outputs);
             maps = names.Length > 1 ? MapsOf(results[1], rows.Count) : [];
             return outputs;
         }

@@ -65,7 +65,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
             : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. "
                 + (_remedy ?? "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.");
 
-    /// <summary>Warnings about failed reads, far values and missing values, after all rows are read.</summary>
+    /// <summary>Warnings about unknown cells, failed reads, far values and missing values, after all rows are read.</summary>
     public IEnumerable<string> CellWarnings => _doubtful.Warnings;
 
     /// <summary>How many rows are above an autoencoder's limit, after all rows are read. Null for other models.</summary>
@@ -276,7 +276,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
         {
             _doubtful.AddPredicted(part, first + at, numbers);
         }
-        else if (!_doubtful.AddFailed(part, first + at, numbers))
+        else if (!_doubtful.AddFailed(part, first + at, numbers, TextsOf(rows, at)))
         {
             _gaps++;
             _firstGap ??= $"{part.Place(first + at)}: {ReasonOf(rows, at)}";
@@ -284,6 +284,8 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file, Cl
 
         return isPredicted;
     }
+
+    private static string[] TextsOf(MeasuredRows rows, int row) => [.. rows.Texts.Select(column => column[row])];
 
     private string ReasonOf(MeasuredRows rows, int row)
     {

@@ -101,7 +101,9 @@ internal sealed class HeaderBench(string predictor) : IDisposable
         JsonElement[] cells = [.. row.EnumerateObject().Select(static cell => cell.Value)];
         if (cells[^1].ValueKind == JsonValueKind.Null)
         {
-            Assert.Equal(-1, found.Result);
+            // Only the tool tests whether a class depends on a missing value.
+            var hasGap = Window is null ? cells[..^2].Any(static cell => cell.ToString().Length == 0) : found.Features.Any(float.IsNaN);
+            Assert.True(found.Result == -1 || (hasGap && Model.Labels.Count == 0 && Model.Description.Standardize != "none"));
             return 0;
         }
 

@@ -44,13 +44,14 @@ public sealed class HeaderTests : Tool
             select cell.Index % 4 == column ? edge : cell.Item,
         ];
 
-        // A header, like the graph, does not look for failed reads.
+        // A header, like the graph, does not look for failed reads, and does not test whether a class depends on a missing value.
         bench.Model.TakesAllValues = true;
-        bench.Model.Predict(new(rows.Length / 4, rows, []), out var expected);
+        var found = bench.Model.Predict(new(rows.Length / 4, rows, []), out var expected);
+        Assert.All(found.Zip(rows.Chunk(4)), static row => Assert.True(row.First.Index >= 0 || row.Second.Any(float.IsNaN)));
 
         await bench.CompileAsync();
         var scores = (await bench.RunAsync(rows)).SelectMany(static row => row.Scores);
-        Assert.Equal(expected, scores, static (one, other) => Math.Abs(one - other) < 2e-6);
+        Assert.Equal(expected, scores, static (one, other) => float.IsNaN(one) || Math.Abs(one - other) < 2e-6);
         await bench.CompareAsync(today, await bench.RunAsync(today));
 
         await CheckAsync(bench, today, "clang", "--leaves", "int16");

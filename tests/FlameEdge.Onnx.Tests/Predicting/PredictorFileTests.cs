@@ -135,6 +135,7 @@ public class PredictorFileTests
         {
             Classes = ["a", "b"],
             Standardize = "local",
+            Cells = new(columns, []),
             Features =
             [
                 .. columns.Select(column => new DescribedFeature

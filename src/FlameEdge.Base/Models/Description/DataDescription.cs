@@ -144,6 +144,20 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool HasFailedReads { get; init; }
 
+    /// <summary>
+    /// The empty cells and failed reads that the model knows; null for none. With <see cref="HasFailedReads"/>, null is a model of a
+    /// release up to 0.6.0, which may know any failed read.
+    /// </summary>
+    [JsonInclude]
+    internal LearnedCells? Cells { get; init; }
+
+    /// <summary>The UTC offsets of the times from which the calendar was learned, in minutes; null if they had none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<int>? UtcOffsets { get; init; }
+
+    /// <summary>The zone to which the times of a file to predict are converted; null to take them as written. It is not stored.</summary>
+    internal TimeZoneInfo? Zone { get; init; }
+
     /// <summary>The <see cref="Models.ClassWeights"/> by which a class is named; null to name the most probable one.</summary>
     [JsonInclude]
     internal IReadOnlyList<float>? ClassWeights { get; init; }
@@ -260,6 +274,8 @@ public sealed record DataDescription
             Rules = other.Rules,
             SkipsFailedReads = other.SkipsFailedReads,
             HasFailedReads = HasFailedReads || other.HasFailedReads,
+            Cells = other.Cells ?? Cells,
+            UtcOffsets = other.UtcOffsets ?? UtcOffsets,
             ClassWeights = other.ClassWeights,
             KeepsScale = KeepsScale || other.KeepsScale,
             SampleRules = other.SampleRules,
@@ -268,6 +284,13 @@ public sealed record DataDescription
             Hold = other.Hold,
             Series = other.Series,
             Chosen = other.Chosen,
-            Window = Window is { IsOfFiles: true } && other.Window?.Step is { } step ? Window with { Step = step } : Window,
+            Window =
+                Window is { IsOfFiles: true } && other.Window?.Step is { } step
+                    ? Window with
+                    {
+                        Step = step,
+                        FileRates = other.Window.FileRates ?? Window.FileRates,
+                    }
+                    : Window,
         };
 }

@@ -129,6 +129,14 @@ public sealed record DataReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool HasFailedReads { get; init; }
 
+    /// <summary>The empty cells and failed reads that the rows of a class often have; null for none.</summary>
+    [JsonInclude]
+    internal LearnedCells? Cells { get; init; }
+
+    /// <inheritdoc cref="DataDescription.UtcOffsets"/>
+    [JsonInclude]
+    internal IReadOnlyList<int>? UtcOffsets { get; init; }
+
     /// <inheritdoc cref="DataDescription.IsTexture"/>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace FlameEdge.Models.Description;
 
 /// <summary>A window of telemetry, or of the rows of a file, from which a row's features are made.</summary>
@@ -13,6 +15,10 @@ public sealed record DescribedWindow(int Samples, double? RateHz = null)
 
     /// <summary>The features of each of these columns, such as <c>rms</c> and <c>spectrum</c>; null for features of telemetry.</summary>
     public IReadOnlyList<string>? Features { get; init; }
+
+    /// <summary>The rates that the learned files' times show; null for none. Unlike <see cref="RateHz"/>, they are estimates.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<SampleRate>? FileRates { get; init; }
 
     /// <summary>True if the model takes the samples themselves. The description's features are then the columns.</summary>
     internal bool IsRaw => Features is [Topology.WindowSpec.Raw];

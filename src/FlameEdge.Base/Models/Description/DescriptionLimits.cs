@@ -46,6 +46,7 @@ internal static class DescriptionLimits
         );
         Csv(description.Csv);
         Units(description.Units);
+        Learned(description.Cells, description.UtcOffsets, description.Window?.FileRates);
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
@@ -80,6 +81,7 @@ internal static class DescriptionLimits
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Csv(report.Csv);
         Units(report.Units);
+        Learned(report.Cells, report.UtcOffsets, report.Window?.FileRates);
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
@@ -168,6 +170,33 @@ internal static class DescriptionLimits
         {
             Name(unit, "unit");
         }
+    }
+
+    private static void Learned(LearnedCells? cells, IReadOnlyList<int>? offsets, IReadOnlyList<SampleRate>? rates)
+    {
+        if (cells is not null)
+        {
+            Present(cells.OftenEmpty, "oftenEmpty");
+            Present(cells.FailedReads, "failedReads");
+            Require(
+                cells is { OftenEmpty.Count: <= DescriptionText.MaxItems, FailedReads.Count: <= LearnedCells.MaxReads }
+                    && cells.FailedReads.All(static read => read.Column is not null && double.IsFinite(read.Value)),
+                "its empty cells or failed reads are not valid"
+            );
+        }
+
+        Require(
+            offsets is null
+                || (
+                    offsets.Count <= (2 * ClockOffsets.MaxMinutes) + 1
+                    && offsets.All(static minutes => minutes is >= -ClockOffsets.MaxMinutes and <= ClockOffsets.MaxMinutes)
+                ),
+            "its UTC offsets are not valid"
+        );
+        Require(
+            rates is null || (rates.Count <= SampleRate.MaxCount && rates.All(static rate => rate is { IsValid: true })),
+            "its sample rates are not valid"
+        );
     }
 
     private static void Check(DescribedFeature feature)

@@ -36,6 +36,7 @@ internal static class DescriptionMerge
 
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MaxSeries)];
         string[] missing = [.. taken.SelectMany(static report => report.Report.Missing ?? []).Distinct().Order(StringComparer.Ordinal)];
+        DataReport[] learned = [.. taken.Select(static report => report.Report).Where(static report => !report.IsScored)];
         var description = new DataDescription
         {
             Version = taken.Max(static report => report.Report.Version),
@@ -48,6 +49,7 @@ internal static class DescriptionMerge
             Measured = LabelMerge.Of([.. taken.Select(static report => report.Report)]),
             Ahead = first.Ahead,
             Time = first.Time,
+            UtcOffsets = ClockOffsets.Merge(learned.SelectMany(static report => report.UtcOffsets ?? [])),
             Hold = taken.Max(static report => report.Report.Hold),
             Series = series.Length > 0 ? series : null,
             Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
@@ -73,7 +75,7 @@ internal static class DescriptionMerge
             Window = window,
         };
         return new(
-            PooledScale.Of(description, [.. taken.Select(report => report.Report).Where(report => !report.IsScored)]),
+            PooledScale.Of(LearnedCells.AddTo(description, learned), learned),
             refused,
             [
                 .. taken

@@ -35,7 +35,21 @@ internal static class WindowMerge
             window.IsRaw ? reports : [.. reports.Select(static report => report with { Report = WithFields(report.Report) })]
         );
         string[] columns = [.. cut.Features.Select(static column => column.Column)];
-        return (window with { Columns = columns }, cut with { Features = FeaturesOf(columns, window.Features ?? []) });
+        var rates = reports
+            .Select(static report => report.Report is { IsScored: false } learned ? learned.Window : null)
+            .OfType<DescribedWindow>()
+            .SelectMany(own => own.RateHz == window.RateHz ? own.FileRates ?? [] : SampleRate.Of(own));
+        return (
+            window with
+            {
+                Columns = columns,
+                FileRates = SampleRate.Merge(rates),
+            },
+            cut with
+            {
+                Features = FeaturesOf(columns, window.Features ?? []),
+            }
+        );
     }
 
     /// <summary>The features that windows produce from the given columns. A column of raw samples is one feature.</summary>

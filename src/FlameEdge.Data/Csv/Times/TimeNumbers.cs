@@ -44,7 +44,7 @@ internal static class TimeNumbers
     /// <summary>The clock of numbers that stand for dates; null for other numbers.</summary>
     public static WrittenClock? ClockOf(double[] values) =>
         OfDates(values) is { } dates ? new(dates)
-        : OfEpoch(values) is { } seconds ? new(seconds, IsUtc: true)
+        : OfEpoch(values) is { } seconds ? new(seconds, IsUtc: true) { Offsets = [0] }
         : OfRoundedDays(values) is var days && days != values
             ? new(Array.ConvertAll(days, static time => time - (FirstDay * TimeSpan.SecondsPerDay)))
         : null;

@@ -46,8 +46,10 @@ internal sealed class TimeSearch
             .FirstOrDefault()
         ?? ((Columns.FirstOrDefault(HasClock) ?? Columns.FirstOrDefault(CountsSeconds)) is { } alone ? [alone] : null);
 
-    private static bool CountsSeconds(NumberColumn column) =>
-        (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber;
+    /// <summary>True if a column has the name of a time since some start.</summary>
+    public static bool MayCountSeconds(NumberColumn column) => ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds";
+
+    private static bool CountsSeconds(NumberColumn column) => MayCountSeconds(column) && ColumnUse.WhyNot(column) == ColumnUse.RowNumber;
 
     private static bool HasStamps(NumberColumn column)
     {

@@ -76,17 +76,16 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     {
         var parts = description.Series ?? [];
         string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
-        var calendar = description.Features.FirstOrDefault(static feature => feature.IsCalendar);
         stamps ??= TimeStamps.Of(table, time, LearnedOrderOf(description));
         var rows = RowsOf(table, stamps, time, labels, parts);
         TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
         series.RemoveAll(one => one is [var row, ..] && others.Contains(row));
         var line = Order(rows, time, series, hold, isPredicted: true).Line;
-        if (calendar is not null)
+        if (description.Features.Any(static feature => feature.IsCalendar))
         {
-            var clock = ClockOf(table, time, stamps);
-            line = line with { Clock = clock, Notes = [.. clock.Differences(calendar, table), .. line.Notes] };
+            var clock = WrittenClock.For(description, table, time, stamps);
+            line = line with { Clock = clock, Notes = [.. clock.Differences(description, table), .. line.Notes] };
         }
 
         return line with

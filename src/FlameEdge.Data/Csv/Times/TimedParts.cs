@@ -93,7 +93,7 @@ internal sealed class TimedParts
         foreach (var (table, first, count) in _outline.Overlapping(CheckedRows, ComparedRows, columns))
         {
             var stamps = TimeStamps.Of(table, time, _order);
-            var isUtc = hasCalendar && (WrittenClock.Of(table, time, stamps) ?? throw WrittenClock.Lack(table, time)).IsUtc;
+            var isUtc = hasCalendar && WrittenClock.For(_description, table, time, stamps).IsUtc;
             var fits = start == 0 || (stamps.Order == _order && isUtc == border.IsUtc && stamps.Seconds.StartsWith(border.Seconds));
             TextColumn[] names = [.. series.Select(table.Texts).OfType<TextColumn>()];
             var rows = Enumerable.Range(first, count).Select(row => (NameOf(names, row), start + row - first, stamps.Seconds[row]));

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
@@ -28,6 +29,8 @@ internal sealed class SourceWindows
         SeriesColumn = cuts.Column is { } column && rows.Tables.All(table => table.Has(column)) ? column : null;
         FileWindows[] files = [.. rows.Tables.Select((_, file) => cuts.Of(source, window, rows, file))];
         _values = Allocate(files);
+        var recorded = rows.Tables.Select((table, file) => RecordedRate.Of(table, rows.Selected.SomeOf(file), SeriesColumn)?.Rate);
+        Rates = SampleRate.Merge(recorded.OfType<SampleRate>());
         foreach (var (file, windows) in files.Index())
         {
             Add(windows, rows.Selected.StartOf(file));
@@ -49,6 +52,9 @@ internal sealed class SourceWindows
 
     /// <summary>The column that distinguishes several signals in a file; null for none.</summary>
     public string? SeriesColumn { get; }
+
+    /// <summary>The sample rates that the files' times show; null for none.</summary>
+    public IReadOnlyList<SampleRate>? Rates { get; }
 
     /// <summary>The columns that are cut.</summary>
     public IReadOnlyList<string> Columns => field ??= [.. Rows.Features.Select(static feature => feature.Column)];

@@ -62,7 +62,7 @@ internal sealed class WindowTable : RowTable
         return report with
         {
             Columns = _values.Features,
-            Window = _values.Described(_windows.Columns),
+            Window = _values.Described(_windows.Columns) with { FileRates = _windows.Rates },
             Series = _windows.SeriesColumn is { } series ? [series] : null,
             Measured = report
                 .Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = LabelMoments(rows, at) })
