@@ -13,5 +13,8 @@ internal sealed class BlockingFile(SafeFileHandle handle) : FileStream(handle, F
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         new(ReadNow(buffer.Span));
 
+    /// <summary>Throws at the file's end, where Parquet.Net would wait for the last byte of a number forever.</summary>
+    public override int ReadByte() => base.ReadByte() is >= 0 and var next ? next : throw new EndOfStreamException();
+
     private int ReadNow(Span<byte> buffer) => Read(buffer);
 }

@@ -7,8 +7,8 @@ namespace FlameEdge.Cli.TableFiles;
 
 /// <summary>A column of a Parquet file that has at most one value in a row.</summary>
 /// <param name="Field">Its name and type.</param>
-/// <param name="Read">Loads the column of a row group. Each call of the result returns the next cell.</param>
-internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader, Func<object?>> Read)
+/// <param name="Read">Loads the column of a row group from its file. Each call of the result returns the next cell.</param>
+internal sealed record ParquetColumn(DataField Field, Func<Stream, ParquetRowGroupReader, Func<object?>> Read)
 {
     /// <summary>The memory of one loaded cell, without the letters of a text.</summary>
     public int CellBytes { get; private init; }
@@ -59,17 +59,30 @@ internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader
     private static ParquetColumn? As<T>(DataField field, Func<T, object>? cellOf = null)
         where T : struct =>
         field.ClrType == typeof(T)
-            ? new(field, group => Load(group, field, cellOf ?? (static value => value))) { CellBytes = Unsafe.SizeOf<T>() + sizeof(int) }
+            ? new(field, (file, group) => Load(file, group, field, cellOf ?? (static value => value)))
+            {
+                CellBytes = Unsafe.SizeOf<T>() + sizeof(int),
+            }
             : null;
 
     // The values have no gaps. A row has one if its level is the highest.
-    private static Func<object?> Load<T>(ParquetRowGroupReader group, DataField field, Func<T, object> cellOf)
+    private static Func<object?> Load<T>(Stream file, ParquetRowGroupReader group, DataField field, Func<T, object> cellOf)
         where T : struct
     {
         var values = new T[group.RowCount];
         var levels = new int[group.RowCount];
-        var wanted = field.MaxDefinitionLevel > 0 ? levels : default(Memory<int>?);
-        group.ReadRawAsync<T>(field, values, wanted, null, CancellationToken.None).AsTask().GetAwaiter().GetResult();
+        var chunk = group.GetMetadata(field)?.MetaData;
+        if (chunk is null || values is not bool[] flags || !ParquetBooleans.TryRead(file, chunk, field.MaxDefinitionLevel, flags, levels))
+        {
+            var wanted = field.MaxDefinitionLevel > 0 ? levels : default(Memory<int>?);
+            group.ReadRawAsync<T>(field, values, wanted, null, CancellationToken.None).AsTask().GetAwaiter().GetResult();
+        }
+
+        if (!ParquetExtremes.Fit<T>(chunk?.Statistics, values.AsSpan(0, levels.AsSpan().Count(field.MaxDefinitionLevel))))
+        {
+            throw new InvalidDataException($"column '{field.Name}' has another least or greatest value than the file states");
+        }
+
         var row = 0;
         var next = 0;
         return () => levels[row++] == field.MaxDefinitionLevel ? cellOf(values[next++]) : null;

@@ -35,7 +35,7 @@ internal static class ParquetTable
             );
         }
 
-        CellWriter.Write(RowsOf(reader, columns), table);
+        CellWriter.Write(RowsOf(file, reader, columns), table);
     }
 
     private static void Check(ParquetReader reader, ParquetColumn[] columns, string path)
@@ -51,13 +51,13 @@ internal static class ParquetTable
         }
     }
 
-    private static IEnumerable<object?[]> RowsOf(ParquetReader reader, ParquetColumn[] columns)
+    private static IEnumerable<object?[]> RowsOf(Stream file, ParquetReader reader, ParquetColumn[] columns)
     {
         yield return [.. columns.Select(static column => NameOf(column.Field))];
         for (var index = 0; index < reader.RowGroupCount; index++)
         {
             using var group = reader.OpenRowGroupReader(index);
-            var cells = group.RowCount == 0 ? [] : Array.ConvertAll(columns, column => column.Read(group));
+            var cells = group.RowCount == 0 ? [] : Array.ConvertAll(columns, column => column.Read(file, group));
             for (var row = 0L; row < group.RowCount; row++)
             {
                 yield return Array.ConvertAll(cells, static next => next());
