@@ -46,7 +46,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
     /// <param name="rolesHere">
     /// The roles whose workers run in this process. Only their programs must be available. Null for all roles.
     /// </param>
-    /// <param name="encoding">The encoding of each table whose dataset names none.</param>
+    /// <param name="encoding">The encodings of the tables, where their datasets name none.</param>
     public JobReading Read(
         string path,
         IReadOnlyList<string> sets,
@@ -132,7 +132,7 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
         SpecProblems found
     )
     {
-        if (SpecFile.ReadBytes(path, found) is not { } bytes || Tree(bytes, path, found) is not { } root)
+        if (ReadTree(path, found) is not ({ } bytes, { } root))
         {
             return default;
         }
@@ -144,6 +144,25 @@ internal sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? y
             Hash = Convert.ToHexStringLower(SHA256.HashData(bytes)),
         };
         return (JobReader.Read(root, folder, overrides, programs, kinds, found, rolesHere, encoding), file);
+    }
+
+    private (byte[]? Bytes, SpecNode? Root) ReadTree(string path, SpecProblems found)
+    {
+        if (LargeJobFile.FaultOf(path) is { } fault)
+        {
+            found.Add(new SpecPosition(path), fault);
+            return default;
+        }
+
+        try
+        {
+            return SpecFile.ReadBytes(path, found) is { } bytes ? (bytes, Tree(bytes, path, found)) : default;
+        }
+        catch (OutOfMemoryException)
+        {
+            found.Add(new SpecPosition(path), $"this file is too large for a job in this program's memory; {LargeJobFile.Remedy}");
+            return default;
+        }
     }
 
     private SpecNode? Tree(ReadOnlySpan<byte> bytes, string path, SpecProblems found)
