@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Topology;
@@ -87,13 +88,7 @@ internal static class SourceFile
         }
         catch (DecoderFallbackException error)
         {
-            // A worker's report has room for 200 characters.
-            throw Fault(
-                path,
-                $"the text is not UTF-8, nor as named; save it as \"CSV UTF-8\", or name the code page of all files: "
-                    + $"--encoding windows-1252, in a dataset csv: {{ encoding: windows-1252 }}",
-                error
-            );
+            throw EncodingRefusal.OfOne(path, error);
         }
         catch (InvalidDataException error)
         {

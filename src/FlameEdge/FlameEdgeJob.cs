@@ -70,7 +70,10 @@ public static class FlameEdgeJob
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="rounds">The rounds of a linear model, which is then learned in place of trees; null for trees.</param>
-    /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="encoding">
+    /// The files' code page, such as <c>windows-1252</c>, or that of some: <c>b.csv=windows-1252,c.csv=windows-1251</c>. Null for UTF-8. A
+    /// byte-order mark counts first.
+    /// </param>
     /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
     /// <param name="ignore">The columns that are not learned from; null for none.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
@@ -106,7 +109,10 @@ public static class FlameEdgeJob
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
     /// <param name="model">The model to learn. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
-    /// <param name="encoding">The files' code page, such as <c>windows-1252</c>; null for UTF-8. A byte-order mark counts first.</param>
+    /// <param name="encoding">
+    /// The files' code page, such as <c>windows-1252</c>, or that of some: <c>b.csv=windows-1252,c.csv=windows-1251</c>. Null for UTF-8. A
+    /// byte-order mark counts first.
+    /// </param>
     /// <param name="categories">The columns of texts to learn from; empty for none, and null to find them.</param>
     /// <param name="ignore">The columns that are not learned from; null for none.</param>
     /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>. The files are read when it runs.</returns>

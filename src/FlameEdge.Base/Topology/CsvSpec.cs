@@ -17,7 +17,7 @@ public sealed record CsvSpec
 
     /// <summary>
     /// The name or number of the files' code page, such as <c>windows-1252</c>. Null means UTF-8: an encoding is never detected. A file
-    /// with a byte-order mark is read as its mark says.
+    /// with a byte-order mark is read as its mark says. <c>b.csv=windows-1252,old/*=windows-1251</c> names the code pages of single files.
     /// </summary>
     public string? Encoding { get; init; }
 

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Hosting;
@@ -135,10 +136,12 @@ internal sealed class DryRun
                     .Select(worker => (worker.Id, faults[worker.Dataset!.Value])) // Only a worker with a dataset is absent.
             );
         }
-        catch (DatasetException)
+        catch (DatasetException error)
         {
-            // A run shows only the first few of these.
-            _faults.AddRange(faults.Values);
+            // A run shows only the first few faults, but it lists all tables that need a code page in one.
+            var isList = EncodingRefusal.IsIn(error.Message);
+            var listed = faults.Values.ToLookup(fault => isList && EncodingRefusal.IsIn(fault.Error.Message));
+            _faults.AddRange([.. listed[true].Take(1).Select(fault => fault with { Error = error }), .. listed[false]]);
             isPartial = true;
         }
 

@@ -42,7 +42,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             (options, hasWindows) = WithColumns(options, Playable(early.ReadDataset()));
         }
 
-        var rows = RecordedRows.Open(options, cancellationToken);
+        var rows = EncodingRefusal.Guard(options.Paths, options.Csv, () => RecordedRows.Open(options, cancellationToken));
         try
         {
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);

@@ -1,4 +1,5 @@
 using FlameEdge.Cli.Run.Sites;
+using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Planning;
 using FlameEdge.Planning.Profiling;
@@ -20,7 +21,9 @@ internal sealed class CsvJobMaker(CsvRequest request, JobSettings settings, Text
         var paths = FileSearch.Find(request.Paths, error);
         var (csv, predict, model) = settings.Basics(paths, request.IsCanoe ? CanoeJobMaker.UsualKind : ModelSpec.TreesKind);
         using var exports = new ExportTables(request, csv, error);
-        paths = UsableFiles.Among(exports.Save(paths, folder, cancellationToken), request.Label?.Trim(), csv, error);
+        paths = EncodingRefusal.Guard(paths, csv, () =>
+            UsableFiles.Among(exports.Save(paths, folder, cancellationToken), request.Label?.Trim(), csv, error)
+        );
         return request.For(paths, model, Title, "the job for the CSV files") with
         {
             Tables = SourceTable.OfFiles(paths, csv),
@@ -48,7 +51,10 @@ internal sealed class CsvJobMaker(CsvRequest request, JobSettings settings, Text
             var paths = FileSearch.Find(request.Paths, error);
             var csv = settings.Basics(paths).Csv;
             using var exports = new ExportTables(request, csv, error);
-            var tables = SourceTable.OfFiles(UsableFiles.Among(exports.List(paths, cancellationToken), null, csv, error), csv);
+            var usable = EncodingRefusal.Guard(paths, csv, () =>
+                UsableFiles.Among(exports.List(paths, cancellationToken), null, csv, error)
+            );
+            var tables = SourceTable.OfFiles(usable, csv);
             var options = new ProfileOptions(new(null, HasTimes: false), CommandRemedies.Instance)
             {
                 Note = error.WriteLine,

@@ -2,6 +2,7 @@ using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
+using FlameEdge.Files;
 using FlameEdge.JobFile;
 using FlameEdge.Models.Loading;
 using FlameEdge.Planning;
@@ -112,7 +113,7 @@ internal sealed class MadeJob(PlannedJob planned, CsvRequest request, KindCatalo
         if ((files.Contains(Predictor) ? Predictor : ofSites.Min(StringComparer.Ordinal)) is { } predictor)
         {
             var named = (DatasetEntry.Of(planned.Tree)?["csv"] as SpecMapping)?["encoding"] as SpecScalar;
-            var data = named is null ? NewData : $"{NewData} --encoding {ShellWord.Of(named.Text)}";
+            var data = FileEncodings.Common(named?.Text) is { } common ? $"{NewData} --encoding {ShellWord.Of(common)}" : NewData;
             output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, predictor))} {data}");
         }
     }

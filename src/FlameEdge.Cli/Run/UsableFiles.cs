@@ -118,11 +118,7 @@ internal static partial class UsableFiles
     private static string HashOf(string path) =>
         SourceFile.Read(DataFolder.Everywhere, path, static (stream, _) => Convert.ToHexString(SHA256.HashData(stream)));
 
-    [GeneratedRegex(
-        @"csv: (?<value>\{ (?!encoding)[^}]* \})( in the dataset)?",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 10_000
-    )]
+    [GeneratedRegex(@"csv: (?<value>\{ [^}]* \})( in the dataset)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex CsvKey();
 
     private sealed record Header(string Path, long Length, IReadOnlyList<string> Columns, string? Fault);

@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models;
@@ -105,7 +106,7 @@ internal sealed class JobData(JobSetup setup)
         var job = setup.Plan.Job;
         if (job.Evaluation is { } evaluation && _faults.TryGetValue(evaluation, out var fault))
         {
-            throw new DatasetException(fault);
+            throw Refusal(fault);
         }
 
         var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
@@ -115,7 +116,7 @@ internal sealed class JobData(JobSetup setup)
         if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
         {
             var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
-            throw new DatasetException(ShortList.Of(distinct, FaultsShown, between: "; "));
+            throw Refusal(ShortList.Of(distinct, FaultsShown, between: "; "));
         }
     }
 
@@ -157,6 +158,13 @@ internal sealed class JobData(JobSetup setup)
         IsDescribed
             ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows
             : await setup.LoadAsync(dataset, cancellationToken); // Not null: IsDescribed is set only if there are datasets.
+
+    private DatasetException Refusal(string faults)
+    {
+        var sources = setup.Plan.Job.Datasets.Values.Select(static dataset => dataset.Source).OfType<SourceSpec>();
+        var tables = sources.SelectMany(static source => source.Paths.Select(path => (source, path)));
+        return (EncodingRefusal.IsIn(faults) ? EncodingRefusal.OfAll(tables, inner: null) : null) ?? new(faults);
+    }
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
 

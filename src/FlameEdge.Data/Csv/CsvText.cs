@@ -8,7 +8,7 @@ namespace FlameEdge.Data.Csv;
 internal static class CsvText
 {
     /// <summary>Starts at the front of a stream. The first read refuses a file of another kind, such as a PDF.</summary>
-    /// <param name="encoding">The name of the encoding; null for UTF-8.</param>
+    /// <param name="encoding">A value of <see cref="FileEncodings"/>; null for UTF-8.</param>
     /// <exception cref="DatasetException">The encoding is unknown.</exception>
     public static StreamReader Open(Stream stream, string path, string? encoding)
     {
@@ -16,10 +16,10 @@ internal static class CsvText
         return TextFile.Open(named is UnicodeEncoding or UTF32Encoding ? stream : new CheckedStart(stream, path), named);
     }
 
-    /// <summary>The encoding of this name; null without a name.</summary>
+    /// <summary>The encoding that a value of <see cref="FileEncodings"/> names for this file; null if it names none.</summary>
     /// <exception cref="DatasetException">The encoding is unknown.</exception>
-    public static Encoding? EncodingOf(string? name, string path) =>
-        name is null
+    public static Encoding? EncodingOf(string? value, string path) =>
+        FileEncodings.NameFor(value, path) is not { } name
             ? null
             : TextFile.EncodingOf(name)
                 ?? throw SourceFile.Fault(path, $"there is no encoding '{name:shown}'; give {TextFile.WantedEncoding:shown}");

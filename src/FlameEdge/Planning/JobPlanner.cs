@@ -32,7 +32,8 @@ internal static class JobPlanner
             new LeakageRule(),
         ];
         var draft = new PlanDraft(request, settings, OutlineOf(request));
-        var data = ProfileOf(draft, cancellationToken);
+        var tables = request.Tables.Select(static table => (table.Source, table.Path));
+        var data = EncodingRefusal.Guard(tables, () => ProfileOf(draft, cancellationToken));
         if (!settings.KeepsTrainers && !data.HasFaults)
         {
             draft.Outline = draft.Outline with { Paths = [.. request.Paths.Intersect(data.Paths, StringComparer.Ordinal)] };

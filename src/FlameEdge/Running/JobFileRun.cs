@@ -1,4 +1,5 @@
 using FlameEdge.Agent.Reading;
+using FlameEdge.Files;
 using FlameEdge.JobFile;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -38,9 +39,9 @@ internal sealed class JobFileRun(Func<IReadOnlyList<string>, string?, JobReading
                 log($"The run keeps the settings that it began with: {string.Join(", ", kept)}");
             }
 
-            var isChanged = kept.Length > 0 || (encoding is null && stored.Encoding is not null);
+            var isChanged = kept.Length > 0 || stored.Encoding is not null;
             settings = [.. kept, .. settings];
-            encoding ??= stored.Encoding;
+            encoding = FileEncodings.Merge(stored.Encoding, encoding);
             reading = isChanged ? read(settings, encoding) : reading;
         }
 

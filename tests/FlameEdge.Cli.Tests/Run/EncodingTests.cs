@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Run;
@@ -6,6 +7,8 @@ namespace FlameEdge.Cli.Tests.Run;
 /// <summary>Tables in a code page, from the command line and from C#.</summary>
 public sealed class EncodingTests : IDisposable
 {
+    private const string Listed = "b.csv=windows-1252,south/a.csv=windows-1252";
+
     private readonly OwnFiles _files = new();
 
     public void Dispose() => _files.Dispose();
@@ -39,7 +42,59 @@ public sealed class EncodingTests : IDisposable
         var run = await _files.RunAsync(_files.Press("a.csv"), Cyrillic("b.csv", "heat,noise,state\n1,2,норма\n"), "--label", "state");
 
         Assert.NotEqual(ExitCode.Ok, run.Code);
-        Assert.Matches("b.csv: the text is not UTF-8.*CSV UTF-8.*--encoding windows-1252", run.Error);
+        Assert.Matches("b.csv: the text is not UTF-8.*CSV UTF-8.*--encoding b.csv=windows-1252 ", run.Error);
+    }
+
+    [Theory]
+    [InlineData("run", "--label", "state")]
+    [InlineData("job", "validate", "--label", "state")]
+    [InlineData("watch", "--file")]
+    public async Task The_refusal_lists_each_table_that_needs_a_code_page(params string[] command)
+    {
+        var run = await Outcome.OfAsync([.. command, .. MixedTables(), .. command[0] == "job" ? [] : new[] { "--out", _files.Out }]);
+
+        Assert.Contains($"--encoding {Listed} (", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("run")]
+    [InlineData("job", "validate")]
+    public async Task The_refusal_of_a_job_file_lists_the_tables_of_all_datasets_once(params string[] command)
+    {
+        string[] output = command is ["run"] ? ["--out", _files.Out] : [];
+        var run = await Outcome.OfAsync([.. command, JobOf(MixedTables()), .. output]);
+
+        Assert.Equal([$"--encoding {Listed}"], run.Error.Split(" (").SelectMany(static part => part.Split("code page: ").Skip(1)));
+    }
+
+    [Fact]
+    public async Task The_option_adds_to_the_files_that_a_dataset_names()
+    {
+        var job = JobOf(MixedTables(), ", csv: { encoding: 'b.csv=1252' }");
+
+        var check = await Outcome.OfAsync("job", "validate", job, "--encoding", "south/*=1252");
+
+        Assert.True(check.Code == ExitCode.Ok, check.Error);
+    }
+
+    [Fact]
+    [Trait("group", "all")]
+    public async Task Tables_of_two_encodings_give_one_class_for_one_word()
+    {
+        var tables = MixedTables();
+        var cancellation = TestContext.Current.CancellationToken;
+
+        var run = await _files.LearnAsync([.. tables, "--label", "state", "--encoding", "b.csv=1252", "--encoding=south/a.csv=1252"]);
+        var refused = await Assert.ThrowsAsync<DatasetException>(() =>
+            FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(tables, "state", rounds: 1), cancellationToken: cancellation)
+        );
+        using var result = await FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(tables, "state", 1, Listed), cancellationToken: cancellation);
+
+        Assert.Equal(["ok", "überhitzt"], _files.Classes.Order(StringComparer.Ordinal));
+        Assert.DoesNotContain("--encoding", run.Output, StringComparison.Ordinal);
+        Assert.Contains(Listed, refused.Message, StringComparison.Ordinal);
+        Assert.Equal(["ok", "überhitzt"], result.Model.Classes.Order(StringComparer.Ordinal));
+        await _files.AssertJobRepeatsAsync();
     }
 
     [Fact]
@@ -60,6 +115,38 @@ public sealed class EncodingTests : IDisposable
         Assert.NotEqual(ExitCode.Ok, check.Code);
         Assert.Contains("add csv: { encoding: windows-1252 } to it in their configuration", check.Error, StringComparison.Ordinal);
     }
+
+    // Only the table in the north is UTF-8, and it has the name of another one.
+    private string[] MixedTables()
+    {
+        string[] names = ["b.csv", "north/a.csv", "south/a.csv"];
+        foreach (var (at, name) in names.Index())
+        {
+            var path = _files.Table(name, "time,heat,state", row =>
+                $"2026-03-02 08:{row:00}:00,{(row % 2 * 40) + (row % 7) + at},{(row % 2 == 0 ? "ok" : "überhitzt")}"
+            );
+            File.WriteAllBytes(path, (at == 1 ? Encoding.UTF8 : Encoding.Latin1).GetBytes(File.ReadAllText(path)));
+        }
+
+        return Array.ConvertAll(names, name => _files[name]);
+    }
+
+    private string JobOf(string[] tables, string more = "") =>
+        _files.Write(
+            "job.yaml",
+            $$"""
+            job: mixed
+            topology:
+              roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
+              channels: [{ name: param, pair: [trainer, aggregator] }]
+            datasets: [{{string.Join(
+                ", ",
+                tables.Select((path, at) => $"{{ name: d{at}, path: '{path}', label: state, ignore: [time]{more} }}")
+            )}}]
+            model: { kind: softmax }
+            rounds: { count: 1 }
+            """
+        );
 
     private string Cyrillic(string name, string text)
     {

@@ -1,5 +1,9 @@
 using System.Text;
+using CsCheck;
+using FlameEdge.Data.Csv;
+using FlameEdge.Files;
 using FlameEdge.Models.Loading;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data.Csv;
@@ -22,7 +26,7 @@ public class EncodingTests : TemporaryFiles
         byte[] file = [.. "a,state\n1,a\n2,"u8, .. Convert.FromHexString(bytes), .. "\n"u8];
 
         Assert.Equal(["a", name], ClassesOf(Source(file, encoding)));
-        Assert.Matches("CSV UTF-8.*--encoding windows-1252.*csv: { encoding: windows-1252 }", Refused(Source(file, null)));
+        Assert.Matches("CSV UTF-8.*--encoding.*data.csv=windows-1252.*csv.encoding", Refused(Source(file, null)));
     }
 
     [Theory]
@@ -53,6 +57,54 @@ public class EncodingTests : TemporaryFiles
 
         Assert.Equal(["a", "норма"], ClassesOf(Source(file, named)));
     }
+
+    [Theory]
+    [InlineData("a.csv=1251", "plant/a.csv", "1251")]
+    [InlineData("a.csv=1251", "plant/data.csv", null)]
+    [InlineData("a.csv=1251, 1252", "plant/a.csv", "1251")]
+    [InlineData("a.csv=1251, 1252", "plant/b.csv", "1252")]
+    [InlineData("*=1251,./plant/a?b.csv=1252", "north/plant/a,b.csv", "1252")]
+    [InlineData(@"old\*=1251", "old/a.csv", "1251")]
+    [InlineData("old/*=1251", "old/new/a.csv", null)]
+    [InlineData("site=1/a.csv=1251", "site=1/a.csv", "1251")]
+    public void A_file_has_the_encoding_of_the_last_entry_that_names_it(string value, string path, string? name) =>
+        Assert.Equal((true, name), (FileEncodings.AreValid(value), FileEncodings.NameFor(value, path)));
+
+    [Fact]
+    public void Merged_values_give_each_file_the_preferred_name_for_it()
+    {
+        var value = Gen.OneOf("1250", "1251", "a=1252", "a=1253", "b=1254").Array[1, 3].Select(static all => string.Join(',', all));
+        Gen.Select(value, value, Gen.OneOf("a", "b", "c"))
+            .Seeded()
+            .Sample(
+                static (other, preferred, file) =>
+                {
+                    var merged = FileEncodings.Merge(other, preferred);
+                    Assert.Equal(FileEncodings.NameFor($"{other},{preferred}", file), FileEncodings.NameFor(merged, file));
+                    Assert.Equal(merged, FileEncodings.Merge(other, merged));
+                },
+                threads: 1
+            );
+    }
+
+    [Fact]
+    public void The_listed_option_reads_files_of_any_name() =>
+        Gen.String[Gen.Char["ab ,=$!'ü"], 1, 6]
+            .Seeded()
+            .Sample(
+                name =>
+                {
+                    var source = Source([.. "a,state\n1,a\n2,é\n"u8], null);
+                    source = source with { Paths = [.. source.Paths, Write($"x{name}.csv", Encoding.Latin1.GetBytes("a,state\n3,é\n"))] };
+
+                    var message = EncodingRefusal.OfAll(source.Paths.Select(path => (source, path)), inner: null)?.Message ?? "";
+                    var value = message.Split("--encoding")[1].Split(" (the same")[0][1..].Trim('"');
+
+                    Assert.Equal(["a", "é"], ClassesOf(source with { Csv = new() { Encoding = value } }));
+                },
+                iter: 50,
+                threads: 1
+            );
 
     [Fact]
     public void An_unknown_name_is_refused() =>

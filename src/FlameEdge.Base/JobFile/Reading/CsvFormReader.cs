@@ -27,7 +27,7 @@ internal sealed class CsvFormReader(Fields dataset)
         };
     }
 
-    /// <summary>Sets <c>csv.encoding</c> in each dataset of a job that reads tables and names no encoding.</summary>
+    /// <summary>Adds to <c>csv.encoding</c> in each dataset of a job that reads tables. What a dataset names itself stays.</summary>
     public static void NameEncoding(SpecMapping job, string? encoding, SpecProblems problems)
     {
         if (encoding is null || (job["model"] as SpecMapping)?["kind"] is SpecScalar { Text: SourceSpec.OwnFormat })
@@ -40,8 +40,8 @@ internal sealed class CsvFormReader(Fields dataset)
         {
             problems.Add(
                 onBoard,
-                $"--encoding cannot change a dataset of the gateways; add csv: {{ encoding: {encoding} }} to it in their configuration. "
-                    + "If the job has failed, continue it with 'flame-edge job resume'"
+                $"--encoding cannot change a dataset of the gateways; add csv: {{ encoding: {Quoted(encoding)} }} to it "
+                    + "in their configuration. If the job has failed, continue it with 'flame-edge job resume'"
             );
         }
 
@@ -52,12 +52,16 @@ internal sealed class CsvFormReader(Fields dataset)
                 entry.Set(new(entry.Position, "csv"), new SpecMapping(entry.Position, []));
             }
 
-            if (entry["csv"] is SpecMapping csv && csv["encoding"] is null)
+            if (entry["csv"] is SpecMapping csv && csv["encoding"] is null or SpecScalar { IsNull: false })
             {
-                csv.Set(new(entry.Position, "encoding"), new SpecScalar(entry.Position, encoding));
+                var own = csv["encoding"] as SpecScalar;
+                var place = own?.Position ?? entry.Position;
+                csv.Set(new(place, "encoding"), new SpecScalar(place, FileEncodings.Merge(encoding, own?.Text) ?? encoding));
             }
         }
     }
+
+    private static string Quoted(string value) => value.Contains('=', StringComparison.Ordinal) ? $"\"{value}\"" : value;
 
     private static bool ReadsTables(SpecMapping entry)
     {
@@ -69,9 +73,9 @@ internal sealed class CsvFormReader(Fields dataset)
     private static string? Encoding(Fields fields)
     {
         var name = fields.Scalar("encoding");
-        if (name is not null && TextFile.EncodingOf(name.Text) is null)
+        if (name is not null && !FileEncodings.AreValid(name.Text))
         {
-            fields.Wrong(name, "encoding", TextFile.WantedEncoding);
+            fields.Wrong(name, "encoding", FileEncodings.Wanted);
         }
 
         return name?.Text;
