@@ -17,8 +17,17 @@ internal sealed class ClockJump(DateTimeOffset from, DateTimeOffset to, TimeSpan
 
     public TimeSpan By => by;
 
+    /// <summary>The first time that is corrected.</summary>
+    public DateTimeOffset From => from;
+
+    /// <summary>The last time that is corrected.</summary>
+    public DateTimeOffset To => to + s_margin;
+
+    /// <summary>True for a time that this run can have taken before the jump.</summary>
+    public bool Covers(DateTimeOffset time) => time >= From && time <= To;
+
     /// <summary>The true time. A time of an earlier run stays as it is.</summary>
-    public DateTimeOffset Correct(DateTimeOffset time) => time >= from && time <= to + s_margin ? time + by : time;
+    public DateTimeOffset Correct(DateTimeOffset time) => Covers(time) ? time + by : time;
 
     /// <summary>A copy of a stored value, with all its times corrected. Not thread-safe.</summary>
     public T Correct<T>(T value, JsonTypeInfo<T> type)

@@ -35,6 +35,18 @@ internal sealed class RunClock(TimeProvider system, Func<TimeSpan?>? uptime = nu
     /// <summary>True if the system's clock was set, and this one has not followed yet.</summary>
     public bool HasJumped => Read().Jump != TimeSpan.Zero;
 
+    /// <summary>True while a jump of the system's clock would correct the times of this run.</summary>
+    public bool IsDoubted
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return IsDoubtedAfter(system.GetElapsedTime(_start));
+            }
+        }
+    }
+
     public override DateTimeOffset GetUtcNow() => Read().Now;
 
     public override long GetTimestamp() => system.GetTimestamp();
@@ -77,7 +89,7 @@ internal sealed class RunClock(TimeProvider system, Func<TimeSpan?>? uptime = nu
         {
             var now = system.GetUtcNow();
             var elapsed = system.GetElapsedTime(_start);
-            if ((now - _origin - elapsed).Duration() >= s_leastJump && (elapsed < s_doubted || _origin < Released))
+            if ((now - _origin - elapsed).Duration() >= s_leastJump && IsDoubtedAfter(elapsed))
             {
                 AddSleep(elapsed);
                 if (now - _origin - elapsed is var jump && jump.Duration() >= s_leastJump)
@@ -90,6 +102,8 @@ internal sealed class RunClock(TimeProvider system, Func<TimeSpan?>? uptime = nu
             return (now, TimeSpan.Zero);
         }
     }
+
+    private bool IsDoubtedAfter(TimeSpan elapsed) => elapsed < s_doubted || _origin < Released;
 
     // The monotonic clock stands still while a machine sleeps. The times before a sleep were right.
     private void AddSleep(TimeSpan elapsed)

@@ -70,11 +70,7 @@ internal sealed class ChangeHistory(IStateStore state, string dataset)
         var found = new List<LiveStateChange>();
         for (var number = Math.Max(DayOf(from) - 1, DayOf(to) - Days + 1); number <= DayOf(to); number++)
         {
-            foreach (var (name, one) in (await ReadAsync(level, number, cancellationToken)).States)
-            {
-                var start = DateTimeOffset.FromUnixTimeSeconds(number * SecondsOfDay);
-                found.AddRange(one.Seconds.Zip(one.Values, (at, text) => new LiveStateChange(start.AddSeconds(at), name, one.Texts[text])));
-            }
+            found.AddRange(ChangesOf(await ReadAsync(level, number, cancellationToken)));
         }
 
         return [.. found.GroupBy(static change => change.State).SelectMany(Within).OrderBy(static change => change.Time)];
@@ -94,6 +90,45 @@ internal sealed class ChangeHistory(IStateStore state, string dataset)
         deletions.ForEach(deletion => _unsaved.Remove(deletion.Key));
         await state.CommitAsync(deletions, cancellationToken);
     }
+
+    /// <summary>Removes the changes that this run has stored before a jump of the clock, and returns them.</summary>
+    public async Task<List<LiveStateChange>> TakeBackAsync(
+        string level,
+        ClockJump jump,
+        EarlierDocuments earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var taken = new List<LiveStateChange>();
+        for (var number = Math.Max(DayOf(jump.From), DayOf(jump.To) - Days); number <= DayOf(jump.To); number++)
+        {
+            var key = KeyOf(level, number);
+            if (earlier.MayHaveChanged(Collection, key) && await ReadAsync(level, number, cancellationToken) is { States.Count: > 0 } day)
+            {
+                var rest = Checked(HistoryJson.Default.ChangesOfDay.TryRead(earlier.Of(Collection, key)), number);
+                var before = ChangesOf(rest).ToHashSet();
+                var isMoved = ChangesOf(day).Where(change => !before.Contains(change)).ToLookup(change => jump.Covers(change.Time));
+                taken.AddRange(isMoved[true]);
+                isMoved[false].ToList().ForEach(change => TryAdd(rest, change));
+                var left = isMoved[false].Any() ? new(Collection, key, Write(rest)) : earlier.Restore(Collection, key);
+                await state.CommitAsync([left], cancellationToken);
+            }
+        }
+
+        return taken;
+    }
+
+    private static IEnumerable<LiveStateChange> ChangesOf(ChangesOfDay day)
+    {
+        var start = DateTimeOffset.FromUnixTimeSeconds(day.Number * SecondsOfDay);
+        return day.States.SelectMany(one =>
+            one.Value.Seconds.Zip(one.Value.Values, (at, text) => new LiveStateChange(start.AddSeconds(at), one.Key, one.Value.Texts[text]))
+        );
+    }
+
+    // An empty day replaces a damaged one, or that of another week.
+    private static ChangesOfDay Checked(ChangesOfDay? day, long number) =>
+        day?.Number == number && day.States?.Values.All(IsWhole) == true ? day : new(number, new(StringComparer.Ordinal));
 
     // The last change that fits makes the state unknown, so that no chart shows an outdated value for the rest of the day.
     private static bool TryAdd(ChangesOfDay day, LiveStateChange change)
@@ -130,7 +165,7 @@ internal sealed class ChangeHistory(IStateStore state, string dataset)
         var key = KeyOf(level, number);
         var day = _unsaved.GetValueOrDefault(key)
             ?? HistoryJson.Default.ChangesOfDay.TryRead(await state.ReadAsync(Collection, key, cancellationToken));
-        return day?.Number == number && day.States?.Values.All(IsWhole) == true ? day : new(number, new(StringComparer.Ordinal));
+        return Checked(day, number);
     }
 
     private static bool IsWhole(ChangesOfState? one) =>

@@ -137,6 +137,38 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         );
     }
 
+    /// <summary>Removes the rows that this run has stored before a jump of the clock, and returns them, the oldest first.</summary>
+    public async Task<List<HistoryRow>> TakeBackAsync(
+        string level,
+        ClockJump jump,
+        EarlierDocuments earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var taken = new List<HistoryRow>();
+        var changes = new List<StateChange>();
+
+        // Only the last week of a long run is still stored. The jump reaches one part beyond that.
+        var first = Math.Max(NumberOf(jump.From), NumberOf(jump.To) - Parts - 1);
+        await foreach (var part in PartsAsync(level, first, jump.To, withSpread: true, cancellationToken))
+        {
+            var key = KeyOf(level, part.Number);
+            if (!earlier.MayHaveChanged(Collection, key))
+            {
+                continue;
+            }
+
+            var count = (await PartOfAsync(earlier.Of(Collection, key), part.Number, withSpread: false, cancellationToken)).Rows.Count;
+            var isMoved = part.Rows.Index().ToLookup(one => one.Index >= count && jump.Covers(one.Item.Time), static one => one.Item);
+            taken.AddRange(ValuePlaces.Narrow([.. isMoved[true]], part.Names, values));
+            part.Rows = [.. isMoved[false]];
+            changes.AddRange(part.Rows.Count > 0 ? ChangesOf(level, part) : [earlier.Restore(Collection, key)]);
+        }
+
+        await CommitAsync(changes, cancellationToken);
+        return Sorted(taken);
+    }
+
     private static long NumberOf(DateTimeOffset time) => HistoryPart.NumberOf(time);
 
     // Late rows and the windows of questions are stored after newer ones.
@@ -287,8 +319,15 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             return open;
         }
 
+        var document = await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken);
+        return await PartOfAsync(document, number, withSpread, cancellationToken);
+    }
+
+    // The part is empty if the document holds that of another week.
+    private async ValueTask<Part> PartOfAsync(byte[]? document, long number, bool withSpread, CancellationToken cancellationToken)
+    {
         if (
-            HistoryPart.Read(await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken)) is not { } stored
+            HistoryPart.Read(document) is not { } stored
             || stored.Number != number
             || await _forms.ReadAsync(stored.Form, cancellationToken) is not { } names
         )

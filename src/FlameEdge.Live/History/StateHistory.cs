@@ -12,7 +12,9 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     /// <summary>The approximate maximum size of one device's states on disk.</summary>
     public const int MaxBytes = 32 * 1024;
 
-    private const string Collection = "live_states";
+    /// <summary>The collection of the days.</summary>
+    public const string Collection = "live_states";
+
     private const int MaxPerDay = 96;
     private const int LongestText = 160;
 
@@ -38,13 +40,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
             if (With(day.States, shown with { Text = RetainedForm.Cut(shown.Text, LongestText) }) is { } changed)
             {
                 _open[level] = day with { States = changed };
-                changes.Add(
-                    new(
-                        Collection,
-                        KeyOf(level, number),
-                        JsonSerializer.SerializeToUtf8Bytes(_open[level], StateHistoryJson.Default.StatesOfDay)
-                    )
-                );
+                changes.Add(new(Collection, KeyOf(level, number), Write(_open[level])));
             }
             else
             {
@@ -91,6 +87,39 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         );
     }
 
+    /// <summary>Removes the states that this run has stored before a jump of the clock, and returns them, the oldest first.</summary>
+    public async Task<List<LiveEarlierState>> TakeBackAsync(
+        string level,
+        ClockJump jump,
+        EarlierDocuments earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var taken = new List<LiveEarlierState>();
+        _open.Remove(level);
+        for (var number = Math.Max(NumberOf(jump.From), NumberOf(jump.To) - Days); number <= NumberOf(jump.To); number++)
+        {
+            var key = KeyOf(level, number);
+            if (earlier.MayHaveChanged(Collection, key) && await ReadAsync(level, number, cancellationToken) is { } day)
+            {
+                var before = DayOf(earlier.Of(Collection, key), number)?.States ?? [];
+                var isMoved = day.States.Except(before).ToLookup(shown => jump.Covers(shown.Time));
+                taken.AddRange(isMoved[true]);
+                var change = isMoved[false].Any()
+                    ? new(Collection, key, Write(new(number, [.. before, .. isMoved[false]])))
+                    : earlier.Restore(Collection, key);
+                await state.CommitAsync([change], cancellationToken);
+            }
+        }
+
+        return taken;
+    }
+
+    private static byte[] Write(StatesOfDay day) => JsonSerializer.SerializeToUtf8Bytes(day, StateHistoryJson.Default.StatesOfDay);
+
+    private static StatesOfDay? DayOf(byte[]? document, long number) =>
+        StateHistoryJson.Default.StatesOfDay.TryRead(document) is { States: not null } day && day.Number == number ? day : null;
+
     // Null if nothing has changed.
     private static List<LiveEarlierState>? With(List<LiveEarlierState> states, LiveEarlierState shown)
     {
@@ -120,11 +149,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Days}";
 
     private async Task<StatesOfDay?> ReadAsync(string level, long number, CancellationToken cancellationToken) =>
-        StateHistoryJson.Default.StatesOfDay.TryRead(await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken))
-            is { States: not null } day
-        && day.Number == number
-            ? day
-            : null;
+        DayOf(await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken), number);
 }
 
 /// <summary>The stored states of one device on one day.</summary>

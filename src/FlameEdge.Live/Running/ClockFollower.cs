@@ -5,7 +5,7 @@ using FlameEdge.Live.Notifying;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Corrects the times of alarms, messages and the journal when the gateway's clock is set after the start.</summary>
+/// <summary>Corrects the times of alarms, messages, the journal and the history when the gateway's clock is set after the start.</summary>
 /// <param name="log">Receives a line for each correction.</param>
 internal sealed class ClockFollower(RunClock clock, Notifier notifier, AgentJournal journal, Action<string> log)
 {
@@ -39,10 +39,7 @@ internal sealed class ClockFollower(RunClock clock, Notifier notifier, AgentJour
         try
         {
             await (
-                Monitors?.RestartAsync(
-                    (store, watched) => CorrectAsync(jump => store.CorrectAsync(jump, watched, cancellationToken), cancellationToken),
-                    cancellationToken
-                )
+                Monitors?.FollowClockAsync(correctDevices => CorrectAsync(correctDevices, cancellationToken), cancellationToken)
                 ?? CorrectAsync(static _ => Task.CompletedTask, cancellationToken)
             );
         }

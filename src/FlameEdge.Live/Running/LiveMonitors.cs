@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
 using FlameEdge.Live.HomeAssistant;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Running;
@@ -28,6 +29,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
     private readonly TelemetryCollector _collector;
     private readonly MonitorHost _host;
     private readonly MonitorStore _store;
+    private readonly HistoryBeforeRun? _history;
     private readonly RemovedMonitors _removed;
     private readonly JournalReplies _replies;
     private readonly TrackedBoard _board;
@@ -54,6 +56,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         _board = new(host.Board, host.Time);
         var journal = host.Journal ?? new AgentJournal(host.State, host.Time);
         _host = host with { Board = _board, Journal = journal };
+        _history = host.Time is RunClock clock ? new(host.State, clock) : null;
         _store = new(host.State, journal);
         _removed = new(_host, _store, journal);
         _replies = new(journal, host);
@@ -193,10 +196,10 @@ internal sealed class LiveMonitors : IAsyncDisposable
     internal BacklogTurns BacklogOf(string dataset, ReadingClock clock) =>
         new(clock, _gate, () => Array.Find(_monitors, run => run.Monitor.Terms.Dataset == dataset));
 
-    /// <summary>Starts each monitor again from its stored state, after <paramref name="change"/> has changed that state.</summary>
-    /// <param name="change">Gets the store and the watched datasets.</param>
+    /// <summary>Corrects the stored times of devices and their history, and starts each monitor again from that state.</summary>
+    /// <param name="follow">Lets the clock follow its jump while no monitor runs. It gets the correction of the devices.</param>
     /// <exception cref="StateException">The state cannot be read or written. The monitors run nevertheless.</exception>
-    internal async Task RestartAsync(Func<MonitorStore, string[], Task> change, CancellationToken cancellationToken)
+    internal async Task FollowClockAsync(Func<Func<ClockJump, Task>, Task> follow, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
         using var pause = await _collector.PauseAsync(cancellationToken);
@@ -208,7 +211,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
                 await run.EndAsync(cancellationToken);
             }
 
-            await change(_store, [.. _monitors.Select(static run => run.Monitor.Terms.Dataset)]);
+            await follow(jump => CorrectAsync(jump, cancellationToken));
         }
         finally
         {
@@ -245,6 +248,19 @@ internal sealed class LiveMonitors : IAsyncDisposable
         LiveMetrics.Unwatch(_host.Agent.Value);
     }
 
+    private async Task CorrectAsync(ClockJump jump, CancellationToken cancellationToken)
+    {
+        await _store.CorrectAsync(jump, [.. _monitors.Select(static run => run.Monitor.Terms.Dataset)], cancellationToken);
+        if (_history is not null)
+        {
+            foreach (var monitor in _monitors.Select(static run => run.Monitor))
+            {
+                var terms = monitor.Terms;
+                await HistoryShift.MoveAsync(_history, terms.Dataset, terms.Values, monitor.Overview.Levels(), jump, cancellationToken);
+            }
+        }
+    }
+
     private MonitorRun Start(
         MonitorRules terms,
         IReadOnlyList<DeviceMemory> known,
@@ -270,7 +286,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         var time = clock ?? _host.Time;
         var monitor = new DatasetMonitor(terms, time, announcement is null ? null : announcement.Of);
         monitor.Restore(own, wholes.GetValueOrDefault(terms.Dataset), marks.GetValueOrDefault(terms.Dataset));
-        var run = new MonitorRun(monitor, _host with { LearnerOf = _collector.LearnerOf, Time = time });
+        var run = new MonitorRun(monitor, _host with { LearnerOf = _collector.LearnerOf, Time = time }, history: _history);
         monitor.Hurry = () =>
         {
             if (!run.Pace.IsPolled)

@@ -6,6 +6,7 @@ using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Questions;
+using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Waiting;
@@ -53,9 +54,10 @@ internal sealed class MonitorRun
     private int _connection;
 
     /// <param name="played">The history of a replay; null to use the history in the agent's state.</param>
-    public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
+    /// <param name="history">The view of the state through which the history is stored; null for the state itself.</param>
+    public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null, IStateStore? history = null)
     {
-        var state = host.State;
+        var state = history ?? host.State;
         if (host.Time is ReadingClock clock)
         {
             Clock = clock;

@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live;
+using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Running;
@@ -71,6 +72,8 @@ public sealed class LateClockTests
         Assert.Equal(["alarm", "ended"], entries.Select(static entry => entry.Event));
         Assert.InRange(entries[0].Time, began, entries[1].Time.AddMinutes(-1));
         Assert.Equal(began, entries[1].Since);
+        var shown = await new StateHistory(bench.State, "plant").ReadAsync("a", _true.Start, _true.GetUtcNow(), Stop);
+        Assert.InRange(shown.First(static one => one.Kind is not null).Time, began, entries[1].Time.AddMinutes(-1));
         var messages = await bench.StoredAsync();
         Assert.Equal(["began", "ended"], messages.Select(static message => message.State));
         Assert.Contains("This was 3 min ago.", NotificationText.Of(messages[0], began.AddSeconds(190)), StringComparison.Ordinal);
