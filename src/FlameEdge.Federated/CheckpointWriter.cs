@@ -55,7 +55,11 @@ internal sealed class CheckpointWriter(
         SaveAsync(null, replaced is null ? [] : checkpoints.Replace(replaced.Checkpoint.Round, []), cancellationToken);
 
     /// <summary>Stores the last round again, after its record or its model has changed.</summary>
-    public Task SaveLastAsync(CancellationToken cancellationToken) => SaveAsync(run.Rounds[^1], [], cancellationToken);
+    public Task SaveLastAsync(CancellationToken cancellationToken)
+    {
+        var converted = ConvertEarlier();
+        return SaveAsync(run.Rounds[^1], converted, cancellationToken);
+    }
 
     /// <summary>Adds a round to the run, and starts to store it. <see cref="Committed"/> waits for that.</summary>
     /// <remarks>
@@ -65,7 +69,7 @@ internal sealed class CheckpointWriter(
     /// <param name="deletions">The changes that delete the round's updates.</param>
     public void Commit(AggregatedRound round, IEnumerable<StateChange> deletions, CancellationToken cancellationToken)
     {
-        var changes = deletions.ToList();
+        List<StateChange> changes = [.. deletions, .. ConvertEarlier()];
         var rounds = run.Rounds;
         if (rounds.Count > 0)
         {
@@ -80,6 +84,10 @@ internal sealed class CheckpointWriter(
         stop.Judge(isStored: false);
         Committed = Task.Run(() => SaveAndReportAsync(round, changes, cancellationToken), CancellationToken.None);
     }
+
+    // The callers store the newest record themselves.
+    private List<StateChange> ConvertEarlier() =>
+        [.. evaluator.ConvertEarlier().Where(round => round.Round < run.Rounds.Count).Select(checkpoints.Again)];
 
     private async Task SaveAndReportAsync(AggregatedRound round, List<StateChange> also, CancellationToken cancellationToken)
     {

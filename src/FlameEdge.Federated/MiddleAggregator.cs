@@ -152,6 +152,7 @@ internal sealed class MiddleAggregator(RoleContext context) : TierAggregator(con
             Samples = isValid ? collected.Samples : 0,
             Loss = collected.TrainingLoss,
             SquaredLoss = collected.SquaredLoss,
+            Cores = CoreTime.OfGroup(Context, [.. collected.Counted.Select(static update => (update.Seconds ?? 0, update.Waited))]),
             HasReport = true,
         };
         CrashPoint.Reach("middle-aggregated");

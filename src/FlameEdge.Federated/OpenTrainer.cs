@@ -104,8 +104,9 @@ internal sealed partial class OpenTrainer : IAsyncDisposable
 
         var rounds = _context.Job.Rounds;
         _aggregator.Rest();
-        var request = await _feed.NextAsync(rounds.Patience, (rounds.Deadline * 2) + rounds.Patience, cancellationToken);
+        var request = await _feed.NextAsync(rounds.Patience, _context.LongestSilence, cancellationToken);
         _aggregator.Work();
+        _local.Cores.Restart();
         if (request is null)
         {
             return null;
@@ -308,11 +309,12 @@ internal sealed partial class OpenTrainer : IAsyncDisposable
             );
             _local.BeginRound(round.Number);
             round.BeganAt = _context.Time.GetTimestamp();
-            var result = await _context.Compute.RunAsync(_context.Training.Threads, () => Train(round, 0, both.Token), both.Token);
+            var result = await _local.Cores.RunAsync(() => Train(round, 0, both.Token), both.Token);
             TrainingMetrics.Record(_context, _context.Time.GetElapsedTime(round.BeganAt));
             round.Head = round.Head with
             {
                 Trained = _aggregator.IsCoordinated ? _context.Time.GetElapsedTime(round.BeganAt).TotalSeconds : round.Head.Trained,
+                Cores = _local.Cores.Report(),
                 Samples = _local.WeightOf(result.Samples),
                 Loss = double.IsFinite(result.Loss) ? result.Loss : null,
                 Traceparent = trace?.Id,

@@ -75,9 +75,16 @@ internal sealed class RoundEvaluator(
 
     /// <summary>Collects the scores that trainers send in a round. They are those of the previous round's model.</summary>
     /// <param name="isOver">Is cancelled when the round ends.</param>
-    public async Task ScorePreviousAsync(int round, CancellationToken isOver)
+    /// <param name="stopping">Is cancelled when this worker stops. The scores that have arrived by then are dropped.</param>
+    public async Task ScorePreviousAsync(int round, CancellationToken isOver, CancellationToken stopping)
     {
-        if (scores is null || stop.LearnsHeldOut || await scores.GatherAsync(run.Id, round, isOver) is not { } score)
+        if (scores is null || stop.LearnsHeldOut)
+        {
+            return;
+        }
+
+        var score = await scores.GatherAsync(run.Id, round, isOver);
+        if (score.Rows == 0 || stopping.IsCancellationRequested)
         {
             return;
         }
@@ -89,8 +96,8 @@ internal sealed class RoundEvaluator(
 
         if (Rounds.Count > 0)
         {
-            Rounds[^1] = Rounds[^1].With(score, context.Description);
-            ReportScore();
+            Take(score);
+            context.Observer.RoundScored(context.Worker.Id, Rounds[^1] with { Start = Start });
         }
     }
 
@@ -107,13 +114,9 @@ internal sealed class RoundEvaluator(
         var terms = new RoundTerms(run.Id, Rounds.Count + 1, outgoing.Base, stepOf(Rounds.Count + 1));
         var needed = context.Job.Method.TimeToScore(context.Job.Rounds.Deadline);
         var wait = needed > s_lastScore ? needed : s_lastScore;
-        if (await scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is not { } score)
-        {
-            return false;
-        }
-
-        Rounds[^1] = Rounds[^1].With(score, context.Description);
-        return true;
+        var score = await scores.AskLastAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken);
+        Take(score);
+        return score.Rows > 0;
     }
 
     /// <summary>Adds a score for each part of the evaluation rows to the last round's record.</summary>
@@ -134,6 +137,15 @@ internal sealed class RoundEvaluator(
         }
     }
 
-    /// <summary>Reports the last round's score to the observer.</summary>
-    public void ReportScore() => context.Observer.RoundScored(context.Worker.Id, Rounds[^1] with { Start = Start });
+    /// <summary>Converts the rounds that were scored before the loops were known to give per cent, and returns their new records.</summary>
+    public IReadOnlyList<RoundResult> ConvertEarlier() => _start.IsPercent ? Rounds.Change(PercentAccuracy.Converted) : [];
+
+    /// <summary>Reports the score of the run's result to the observer.</summary>
+    public void ReportScore() => context.Observer.RoundScored(context.Worker.Id, Rounds[^1] with { Start = Start, IsLastScore = true });
+
+    private void Take(HeldScore score)
+    {
+        Rounds[^1] = Rounds[^1].WithReceived(score, context, _start.IsPercent);
+        _start.Follow(Rounds[^1]);
+    }
 }

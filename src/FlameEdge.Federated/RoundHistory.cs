@@ -41,6 +41,23 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
         }
     }
 
+    /// <summary>Changes the newest records, and returns those for which <paramref name="change"/> has given another object.</summary>
+    public List<RoundResult> Change(Func<RoundResult, RoundResult> change)
+    {
+        List<RoundResult> changed = [];
+        for (var index = 0; index < _newest.Count; index++)
+        {
+            var next = change(_newest[index]);
+            if (!ReferenceEquals(next, _newest[index]))
+            {
+                _newest[index] = next;
+                changed.Add(next);
+            }
+        }
+
+        return changed;
+    }
+
     /// <summary>All records in order.</summary>
     public async Task<IReadOnlyList<RoundResult>> AllAsync(CancellationToken cancellationToken) =>
         _newest.Count == Count ? _newest : [.. await checkpoints.RoundsAsync(_newest[0].Round - 1, cancellationToken), .. _newest];

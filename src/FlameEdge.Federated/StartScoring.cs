@@ -17,6 +17,9 @@ internal sealed class StartScoring(RoleContext context)
     /// <summary>The score, which each checkpoint stores; null if the run started from the seed.</summary>
     public StartScore? Score { get; private set; }
 
+    /// <summary>True if the run's own loops give their accuracy in per cent. The first score stores this.</summary>
+    public bool IsPercent => Score?.WasPercent == true;
+
     /// <summary>True if a restart has lost scores. A trainer that has stored its update does not score that round's model again.</summary>
     public bool MustAskAgain { get; private set; }
 
@@ -51,13 +54,17 @@ internal sealed class StartScoring(RoleContext context)
     }
 
     /// <summary>Takes the trainers' score of the first model. Of several, the one on most rows stays.</summary>
-    public void Take(HeldScore? score)
+    public void Take(HeldScore score)
     {
-        if (score is not null && score.Rows > Score?.Rows)
+        if (score.Rows > Score?.Rows)
         {
-            Score = StartScore.Of(s_zero.With(score, context.Description));
+            var taken = StartScore.Of(s_zero.WithReceived(score, context, IsPercent));
+            Score = IsPercent ? PercentAccuracy.Converted(taken) : taken;
         }
     }
+
+    /// <summary>Converts the score if a round shows that the loops give their accuracy in per cent.</summary>
+    public void Follow(RoundResult round) => Score = round.WasPercent == true ? PercentAccuracy.Converted(Score) : Score;
 
     /// <summary>Sends the first model to the trainers for scoring only.</summary>
     public async Task AskAgainAsync(HeldScores scores, RoundTerms terms, OutgoingModel model, CancellationToken cancellationToken)

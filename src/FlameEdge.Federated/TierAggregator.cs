@@ -140,7 +140,7 @@ internal abstract class TierAggregator : IRole
 
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
-        var request = await Feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, cancellationToken);
+        var request = await Feed.NextAsync(Rounds.Patience, _context.LongestSilence, cancellationToken);
         _round = request is null ? null : new(request);
         return request is null ? Flow.Leave : Flow.Next;
     }
@@ -197,10 +197,7 @@ internal abstract class TierAggregator : IRole
             return;
         }
 
-        // Good parts have no score before their last round, and the aggregator above asks only those workers that it has heard from.
-        var sum = await scores.GatherAsync(asked.Head.Run, asked.Round, isOver);
-        var scoresLater = _context.Job.Method.Scoring == ScoringMode.AtTheEnd && scores.HasSenders;
-        if ((sum ?? (scoresLater ? HeldScore.None(asked.Head.Run) : null)) is { } score)
+        if (await scores.GatherAsync(asked.Head.Run, asked.Round, isOver) is ({ Rows: > 0 } or { WithoutRows: > 0 }) and var score)
         {
             await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
         }
@@ -224,8 +221,8 @@ internal abstract class TierAggregator : IRole
             var score =
                 asked.Round == 0
                     ? (await scores.AskAllAsync(head, 0, outgoing.Whole.Value, left, cancellationToken)).Sum
-                    : await scores.AskAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
-            await Sender.SendAsync(asked.From, (score ?? HeldScore.None(head.Run)).ToMessage(asked.Round), cancellationToken);
+                    : await scores.AskLastAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
+            await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
         }
     }
 

@@ -251,7 +251,7 @@ internal abstract class TopAggregator : IRole
     )
     {
         using var isOver = new CancellationTokenSource();
-        var scoring = Parts.Evaluator.ScorePreviousAsync(terms.Round, isOver.Token);
+        var scoring = Parts.Evaluator.ScorePreviousAsync(terms.Round, isOver.Token, cancellationToken);
         try
         {
             return await CollectAsync(terms, outgoing, Server.Update, Parts.Checkpoints.Committed, cancellationToken);

@@ -46,6 +46,18 @@ public class JobBookTests
     }
 
     [Fact]
+    public void A_partial_score_is_marked_and_never_replaces_the_whole_one_of_its_round()
+    {
+        var book = new RoundBook();
+        book.Take(Round(1) with { Coverage = new(3, 3) }, s_noon, 1);
+
+        book.Take(Round(1) with { Accuracy = 1, Coverage = new(1, 3) }, s_noon, 2);
+        book.Take(Round(2) with { Accuracy = 1, Coverage = new(1, 3) }, s_noon, 3);
+
+        Assert.Equal([(0.5, null), (1, " of 1 of 3 trainers")], book.Since(0).Select(static round => (round.Accuracy, round.Coverage)));
+    }
+
+    [Fact]
     public void Verdicts_name_the_workers_that_the_brief_report_leaves_out()
     {
         var book = new RoundBook();

@@ -40,6 +40,8 @@ else:
             if worker:
                 print("hanging", os.getpid(), worker)
             time.sleep(600)
+        if how == "reads":
+            print(round.epochs, round.batch_size)
         if how != "half":
             weights["w"] = (weights["w"] + rows / 10) / 2
         weights["seen"] += 1

@@ -10,6 +10,7 @@ FlameEdge puts this file on the path of each script that it starts. Copy it to u
 from __future__ import annotations
 
 import contextlib
+import functools
 import gc
 import hashlib
 import io
@@ -75,14 +76,25 @@ class Round:
         """The round's number, from 1."""
         self.seed: int = request["seed"]
         """A seed below 2**31 for this worker and round."""
-        self.learning_rate: float = float(request["learning_rate"])
-        """The job's rate, after its decay."""
-        self.epochs: int = request["epochs"]
-        self.batch_size: int | None = request["batch_size"]
-        """None for all rows."""
+        self._request = request
         self._proximal = float(request["proximal"])
         self._has_read_proximal = False
         self._numbers: dict[str, float | None] = {}
+
+    @functools.cached_property
+    def learning_rate(self) -> float:
+        """The job's rate, after its decay."""
+        return float(self._request["learning_rate"])
+
+    @functools.cached_property
+    def epochs(self) -> int:
+        """The job's number of passes over the rows."""
+        return cast(int, self._request["epochs"])
+
+    @functools.cached_property
+    def batch_size(self) -> int | None:
+        """None for all rows."""
+        return cast("int | None", self._request["batch_size"])
 
     @property
     def proximal(self) -> float:
@@ -94,6 +106,11 @@ class Round:
         """Gives the mean training loss and the number of steps. `power-of-choice` needs the first, and `fednova` the second."""
         given = {"loss": loss, "steps": steps}
         self._numbers.update(_numbers({name: value for name, value in given.items() if value is not None}))
+
+    def _answer(self) -> dict[str, Any]:
+        # A cached property becomes an attribute when the loop reads it.
+        read = [name for name in ("learning_rate", "epochs", "batch_size") if name in vars(self)]
+        return {"numbers": self._numbers, "has_read_proximal": self._has_read_proximal, "read": read}
 
 
 def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | None = None) -> Iterator[Round]:
@@ -146,7 +163,7 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
             changed = _first_changed(model, samples)
             _require_classes(model, classes, "the file of the first weights")
             _subtract_from(model, values)
-            _send(pipe, values, {"changed": changed, "numbers": turn._numbers, "has_read_proximal": turn._has_read_proximal})
+            _send(pipe, values, {"changed": changed, **turn._answer()})
 
 
 def flower(client: Any, rows: int, model: Any = None) -> None:

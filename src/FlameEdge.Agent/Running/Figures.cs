@@ -35,16 +35,22 @@ internal static class Figures
             : $"accuracy {Score(accuracy, rows)}";
 
     /// <summary>Formats the score of a round's model. Of an own loop, only the numbers that it gives are named.</summary>
-    public static string Score(JobSpec job, RoundResult? round) =>
-        job.Method.Scoring == ScoringMode.AtTheEnd && round?.EvaluationRows is null ? "no score"
-        : job.Method.Scoring != ScoringMode.ByUserCode ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
-        : round is { EvaluationRows: not null } ? OfLoop(round.Accuracy, round.Loss, round.Metrics, round.EvaluationRows)
-        : "no score";
+    public static string Score(JobSpec job, RoundResult? round) => NumbersOf(job, round) + ScoreCoverage.TextOf(round?.Coverage);
+
+    /// <summary>The rows of a round's score for a table, with their trainers if these are not all.</summary>
+    public static string Rows(RoundResult? round) =>
+        round?.EvaluationRows is { } rows ? Invariant($"{rows}{ScoreCoverage.TextOf(round.Coverage)}") : "-";
 
     /// <summary>Formats the numbers of an own loop, with the rows that they were measured on.</summary>
     public static string OfLoop(double? accuracy, double? loss, IReadOnlyDictionary<string, double>? metrics, long? rows) =>
         $"{(OwnMetrics.TextOf(accuracy, loss, OwnMetrics.Checked(metrics)) is { Length: > 0 } numbers ? numbers : "no number")}"
         + (rows is null ? string.Empty : Invariant($" on {rows} rows"));
+
+    private static string NumbersOf(JobSpec job, RoundResult? round) =>
+        job.Method.Scoring == ScoringMode.AtTheEnd && round?.EvaluationRows is null ? "no score"
+        : job.Method.Scoring != ScoringMode.ByUserCode ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
+        : round is { EvaluationRows: not null } ? OfLoop(round.Accuracy, round.Loss, round.Metrics, round.EvaluationRows)
+        : "no score";
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -200,7 +200,8 @@ internal static class RunVerb
         );
         if (result is not { FormerAccuracy: null, FormerNumbers: null })
         {
-            output.WriteLine($"before this run: {Figures.Score(result.FormerAccuracy, result.FormerNumbers, null)}");
+            var former = Figures.Score(result.FormerAccuracy, result.FormerNumbers, null);
+            output.WriteLine($"before this run: {former}{ScoreCoverage.TextOf(result.FormerCoverage)}");
         }
 
         if (DelayText.Of(result.Delays) is { } delays)

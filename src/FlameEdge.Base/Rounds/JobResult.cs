@@ -52,6 +52,9 @@ public sealed record JobResult
     /// <summary>Accuracy of the learned model that the run started from, on this run's rows.</summary>
     public double? FormerAccuracy { get; init; }
 
+    /// <summary>How many trainers have scored that model. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? FormerCoverage { get; init; }
+
     /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 

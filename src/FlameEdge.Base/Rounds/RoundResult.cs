@@ -33,6 +33,12 @@ public sealed record RoundResult
     /// <summary>Number of these rows.</summary>
     public int? EvaluationRows { get; init; }
 
+    /// <summary>How many trainers these rows are from. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? Coverage { get; init; }
+
+    /// <summary><c>true</c> if own loops gave the accuracy in per cent. The record has it from 0 to 1.</summary>
+    public bool? WasPercent { get; init; }
+
     /// <summary>Number of these rows for which an own loop gave a loss that is not finite. The mean loss leaves them out.</summary>
     public int? NonFiniteRows { get; init; }
 
@@ -107,6 +113,9 @@ public sealed record RoundResult
 
     /// <summary>For observers: the score of the model that the run started from. It is not stored with the record.</summary>
     internal StartScore? Start { get; init; }
+
+    /// <summary>For observers: true if the score is that of the run's result. It is not stored with the record.</summary>
+    internal bool IsLastScore { get; init; }
 
     /// <summary>The record of round 0, which scores a model and leaves it as it is.</summary>
     /// <param name="model">SHA-256 of the model.</param>

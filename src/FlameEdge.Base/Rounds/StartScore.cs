@@ -12,12 +12,20 @@ internal sealed record StartScore
     /// <summary>The errors in brief, without matrices and baselines; null for classes.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
+    /// <inheritdoc cref="RoundResult.Coverage"/>
+    public ScoreCoverage? Coverage { get; init; }
+
+    /// <summary><c>true</c> once the run's own loops are known to give their accuracy in per cent. This score is then converted.</summary>
+    public bool? WasPercent { get; init; }
+
     /// <summary>Takes the score from the record of round 0.</summary>
     public static StartScore Of(RoundResult scored) =>
         new()
         {
             Rows = scored.EvaluationRows ?? 0,
             Accuracy = scored.Accuracy,
+            Coverage = scored.Coverage,
+            WasPercent = scored.WasPercent,
             Numbers = scored.AsFormer().Numbers is [_, ..] numbers
                 ? [.. numbers.Select(static number => number with { Mean = null, Last = null })]
                 : null,

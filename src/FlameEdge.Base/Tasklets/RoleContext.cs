@@ -34,6 +34,12 @@ public sealed record RoleContext
     /// <summary>The gate through which all workers of the process train and score.</summary>
     public required ComputeGate Compute { get; init; }
 
+    /// <summary>The trainers' queue for the cores; null if they need none, or if this process runs only a part of the job.</summary>
+    internal CoreQueue? Queue { get; init; }
+
+    /// <summary>How long a worker waits for an online aggregator's next message. A round takes longer while trainers queue.</summary>
+    internal TimeSpan LongestSilence => (Job.Rounds.Deadline * ((Queue?.Turns ?? 1) + 1)) + Job.Rounds.Patience;
+
     /// <summary>How this worker trains: the job's settings with those of its role.</summary>
     public required TrainingSpec Training { get; init; }
 

@@ -27,6 +27,9 @@ public sealed record JobSpec
     /// <summary>How a trainer learns within a round.</summary>
     public TrainingSpec Training { get; init; } = new();
 
+    /// <summary>The keys that the job file sets under <c>training</c>, even if their values are the defaults.</summary>
+    internal IReadOnlyList<string> TrainingKeys { get; init; } = [];
+
     /// <summary>The number of rounds, and the rules for ending a round.</summary>
     public RoundSpec Rounds { get; init; } = new();
 

@@ -3,6 +3,7 @@ using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Rounds;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Operating;
@@ -54,7 +55,9 @@ internal static class JobViews
                 doubt is null ? Word(status.State) : Unknown,
                 status.IsLive == true ? "live" : $"{status.Round}/{status.Rounds}",
                 Terminal.Cell(
-                    status.Numbers is null && !IsOfLoop(status) ? Figures.Score(status.Accuracy, status.EvaluationRows) : ScoreOf(status)
+                    status.Numbers is null && !IsOfLoop(status)
+                        ? Figures.Score(status.Accuracy, status.EvaluationRows) + ScoreCoverage.TextOf(status.Coverage)
+                        : ScoreOf(status)
                 ),
                 Terminal.Cell(Workers(status)),
                 Terminal.Cell(doubt ?? RunsText.WithReason(status))
@@ -84,9 +87,11 @@ internal static class JobViews
     private static bool IsOfLoop(JobStatus status) => status is not { Loss: null, Metrics: null };
 
     private static string ScoreOf(JobStatus status) =>
-        IsOfLoop(status)
-            ? Figures.OfLoop(status.Accuracy, status.Loss, status.Metrics, status.EvaluationRows)
-            : Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows);
+        (
+            IsOfLoop(status)
+                ? Figures.OfLoop(status.Accuracy, status.Loss, status.Metrics, status.EvaluationRows)
+                : Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows)
+        ) + ScoreCoverage.TextOf(status.Coverage);
 
     private static string Json(FleetJob job)
     {

@@ -1,5 +1,6 @@
 using FlameEdge.Agent.Running;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Rounds;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -30,8 +31,9 @@ internal static class RunsText
         };
 
     private static string? FormerScore(JobStatus status) =>
-        status.FormerNumbers is { Count: > 0 } numbers ? $"{string.Join(", ", numbers)} before it"
-        : status.FormerAccuracy is { } former ? $"accuracy before it {Figures.Score(former)}"
+        status.FormerNumbers is { Count: > 0 } numbers
+            ? $"{string.Join(", ", numbers)}{ScoreCoverage.TextOf(status.FormerCoverage)} before it"
+        : status.FormerAccuracy is { } former ? $"accuracy before it {Figures.Score(former)}{ScoreCoverage.TextOf(status.FormerCoverage)}"
         : null;
 
     private static string Agents(JobTrial trial) =>

@@ -2,6 +2,7 @@ using System.Globalization;
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Rounds;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Operating;
@@ -37,5 +38,5 @@ internal static class VersionTable
             { Loss: not null } => Figures.OfLoop(version.Accuracy, version.Loss, null, version.EvaluationRows),
             { Accuracy: null, Numbers: null } => "-",
             _ => Figures.Score(version.Accuracy, version.Numbers, version.EvaluationRows),
-        };
+        } + ScoreCoverage.TextOf(version.Coverage);
 }

@@ -36,7 +36,7 @@ internal static class ResultTable
             table.AddRow([
                 $"{round.Round}",
                 .. scores.Select(score => score.Text(round)),
-                $"{round.EvaluationRows?.ToString() ?? "-"}",
+                Figures.Rows(round),
                 $"{counted}/{round.Verdicts.Count}",
                 Figures.Bytes(round.BytesUp),
                 Figures.Bytes(round.BytesDown),

@@ -98,7 +98,7 @@ internal static class CompareVerb
                     : last?.Metrics is { } metrics ? Terminal.Cell(Figures.OfLoop(last.Accuracy, null, metrics, null))
                     : Figures.Score(last?.Accuracy),
                 Figures.Score(last?.Loss),
-                $"{last?.EvaluationRows?.ToString() ?? "-"}",
+                Figures.Rows(last),
                 $"{result.Rounds.Count(static round => round.Round > 0)}",
                 Figures.Bytes(result.Rounds.Sum(RunCosts.Up)),
                 Figures.Bytes(result.Rounds.Sum(RunCosts.Down)),

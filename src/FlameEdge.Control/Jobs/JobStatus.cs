@@ -40,6 +40,9 @@ public sealed record JobStatus
     /// <summary>Number of rows that the accuracy was measured on.</summary>
     public int? EvaluationRows { get; init; }
 
+    /// <summary>How many trainers these rows are from. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? Coverage { get; init; }
+
     /// <summary>Scores of each class. Left out if it does not fit.</summary>
     public ConfusionMatrix? Matrix { get; init; }
 
@@ -87,6 +90,9 @@ public sealed record JobStatus
     /// <summary>Errors of that model, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
+    /// <summary>How many trainers have scored that model. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? FormerCoverage { get; init; }
+
     /// <summary><c>true</c> if that score is of the model's own run: before the first round, or with trees.</summary>
     public bool? IsFormerOfOtherRows { get; init; }
 
@@ -132,6 +138,7 @@ public sealed record JobStatus
                 ScoredVersion = version?.Name,
                 Accuracy = version?.Accuracy,
                 EvaluationRows = version?.EvaluationRows,
+                Coverage = version?.Coverage,
                 Numbers = version?.Numbers,
                 Loss = version?.Loss,
                 Matrix = null,
@@ -139,6 +146,7 @@ public sealed record JobStatus
                 Importance = null,
                 FormerAccuracy = null,
                 FormerNumbers = null,
+                FormerCoverage = null,
                 IsFormerOfOtherRows = null,
             };
 }

@@ -35,6 +35,9 @@ public sealed record JobVersion
     /// <summary>Number of these rows.</summary>
     public int? EvaluationRows { get; init; }
 
+    /// <summary>How many trainers these rows are from. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? Coverage { get; init; }
+
     /// <summary>SHA-256 of its run's document. Missing in a job's state.</summary>
     public string? Document { get; init; }
 

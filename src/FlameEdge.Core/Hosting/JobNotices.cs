@@ -118,6 +118,7 @@ internal sealed class JobNotices : IJobObserver, IAsyncDisposable
         {
             Worker = worker.Value,
             FormerAccuracy = end.Start?.Accuracy,
+            FormerCoverage = end.Start?.Coverage,
         };
         var scored = bare with { FormerNumbers = end.Start?.Numbers };
         var whole = scored with { Importance = end.Importance?.Take(FeatureShare.MaxPosted).Select(Short).ToList() };
@@ -164,7 +165,10 @@ internal sealed class JobNotices : IJobObserver, IAsyncDisposable
             Worker = worker.Value,
             FormerAccuracy = round.Start?.Accuracy,
             FormerNumbers = round.Start?.Numbers,
+            FormerCoverage = round.Start?.Coverage,
             EvaluationRows = round.EvaluationRows,
+            Coverage = round.Coverage,
+            IsLastScore = round.IsLastScore ? true : null,
             Metrics = round.Metrics,
             Matrix = round.Matrix,
             Numbers = round.AsFormer().Numbers, // The matrices of the measured values would not fit the message.
@@ -218,6 +222,9 @@ internal sealed record StateNotice(string State, int Round, int Rounds, string? 
     /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
+    /// <summary>How many trainers have scored that model. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? FormerCoverage { get; init; }
+
     /// <summary>The ten features that boosted trees learned most from, once the run is over. Left out if they do not fit.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
@@ -260,8 +267,17 @@ public sealed record RoundNotice(
     /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
+    /// <summary>How many trainers have scored that model. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? FormerCoverage { get; init; }
+
     /// <summary>Number of rows that the accuracy was measured on.</summary>
     public int? EvaluationRows { get; init; }
+
+    /// <summary>How many trainers these rows are from. Missing if one program has scored all rows.</summary>
+    public ScoreCoverage? Coverage { get; init; }
+
+    /// <summary><c>true</c> if the run has ended, and this message brings the score of its result.</summary>
+    public bool? IsLastScore { get; init; }
 
     /// <summary>Scores of each class. Left out if it does not fit.</summary>
     public ConfusionMatrix? Matrix { get; init; }

@@ -26,6 +26,7 @@ internal sealed class JobRunner(JobSetup setup)
     private readonly ObserverGroup _observer = new(setup.Observer, new RoundMetrics(setup.Plan.Job.Name));
     private volatile JobPlan _plan = setup.Plan;
     private JobPlan _planOfRoles = setup.Plan;
+    private CoreQueue? _queue;
 
     /// <summary>The open channels of the workers of this process.</summary>
     public IEnumerable<IChannel> Channels => _open.Values.SelectMany(static channels => channels);
@@ -61,6 +62,7 @@ internal sealed class JobRunner(JobSetup setup)
         using var own = setup.Compute is null ? new ComputeGate(setup.ComputeLimit) { UsesPool = setup.IsSimulated } : null;
         var compute = setup.Compute ?? own!; // Without a shared gate, the runner has created its own.
         using var simulation = setup.IsSimulated ? new SharedModels() : null;
+        _queue = workers.Count + _data.Absences.Count == setup.Plan.Workers.Count ? QueueOf(workers, compute) : null;
         Exception? first = null;
         var tops = workers.Count(setup.Plan.IsTop);
         await Task.WhenAll(workers.Select(worker => Task.Run(() => GuardAsync(worker), CancellationToken.None)));
@@ -286,6 +288,13 @@ internal sealed class JobRunner(JobSetup setup)
             );
     }
 
+    private CoreQueue? QueueOf(List<WorkerPlan> workers, ComputeGate compute)
+    {
+        var roles = workers.Where(static worker => worker.Dataset is not null).CountBy(static worker => worker.Role);
+        var threads = roles.SelectMany(role => Enumerable.Repeat(setup.Plan.Job.TrainingOf(role.Key).Threads, role.Value));
+        return CoreQueue.Of(setup.Time, [.. threads], compute.Limit);
+    }
+
     private ChannelEndpoint EndpointOf(WorkerPlan worker, ChannelSpec spec, GroupName group)
     {
         var other = spec.OtherThan(worker.Role);
@@ -323,6 +332,7 @@ internal sealed class JobRunner(JobSetup setup)
             Engine = engine,
             Training = setup.Plan.Job.TrainingOf(worker.Role),
             Compute = compute,
+            Queue = _queue,
             LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
             LoadRowsAsync = _data.LoadAsync,
             Datasets = setup.Datasets,

@@ -199,12 +199,11 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
             Order = ModelTickets.OrderOf(number, head.Ticket),
             Staleness = staleness,
             Plan = head.Plan,
-            Seconds = age is { } time ? RoundCosts.SecondsOf(time) : null,
             Effort = since is { } taken ? new(taken.TotalSeconds, body.Length, head.Trained ?? 0) : null,
             Report = head.HasReport ? report : null,
             Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,
             Blob = string.Empty,
-        };
+        }.After(age?.TotalSeconds, head.Cores);
         update = await _store.AddAsync(update, body, cancellationToken);
         await _store.CommitAsync(cancellationToken);
         step.Buffer.Fold(step.Change, number - 1);

@@ -70,7 +70,7 @@ internal sealed class BufferedCollector : IAsyncDisposable
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
         var updates = await ChooseAsync(terms, model, cohort, layout.Length, either.Token);
-        var clock = new RoundClock(_context.Time, _context.Job.Rounds.Deadline);
+        var clock = new RoundClock(_context, _context.Job.Rounds.Deadline);
 
         // Sends outlive the step, and a body that is not a view of the model is overwritten two steps later.
         var step = new OpenStep(updates, buffer, layout, model.IsView ? model.Body : new ReadOnlySequence<byte>(model.Body.ToArray()));
@@ -81,6 +81,12 @@ internal sealed class BufferedCollector : IAsyncDisposable
             _context.Observer.RoundProgress(_context.Worker.Id, terms.Round, _inbox.Present.Count, buffer.Count, _goal);
             if (await _inbox.NextAsync(LongestWait(step, clock), either.Token) is not { } item)
             {
+                // The deadline may have moved during the wait.
+                if (LongestWait(step, clock) > TimeSpan.Zero && _context.Queue is not null)
+                {
+                    continue;
+                }
+
                 break;
             }
 

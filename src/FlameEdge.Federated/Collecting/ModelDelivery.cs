@@ -193,7 +193,7 @@ internal sealed class ModelDelivery(
     private Message MessageOf(RoundTerms terms, string? against, ReadOnlySequence<byte> body)
     {
         var elapsed = clock.Elapsed;
-        var head = FederatedJson.Write(terms.Head(clock.Deadline - elapsed, against, elapsed), FederatedJson.Default.ModelHead);
+        var head = FederatedJson.Write(terms.Head(clock.Left, against, elapsed), FederatedJson.Default.ModelHead);
         return new()
         {
             Kind = MessageKind.Model,

@@ -1,14 +1,19 @@
+using FlameEdge.Tasklets;
+
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>Measures the time of a round, starting when this object is created.</summary>
 /// <param name="deadline">How long the round may take.</param>
-internal sealed class RoundClock(TimeProvider time, TimeSpan deadline)
+internal sealed class RoundClock(RoleContext context, TimeSpan deadline)
 {
-    private readonly long _start = time.GetTimestamp();
+    private readonly long _start = context.Time.GetTimestamp();
 
     public TimeSpan Deadline => deadline;
 
-    public TimeSpan Elapsed => time.GetElapsedTime(_start);
+    public TimeSpan Elapsed => context.Time.GetElapsedTime(_start);
 
-    public TimeSpan Left => deadline - Elapsed;
+    /// <summary>The time that counts towards the deadline. It starts again whenever a trainer of this process leaves the queue.</summary>
+    public TimeSpan Counted => context.Queue?.Counted(Elapsed, deadline) ?? Elapsed;
+
+    public TimeSpan Left => deadline - Counted;
 }

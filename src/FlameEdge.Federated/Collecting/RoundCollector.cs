@@ -46,7 +46,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     )
     {
         RestartSum(layout.Length, terms.Step);
-        var clock = new RoundClock(context.Time, deadline);
+        var clock = new RoundClock(context, deadline);
         await using var delivery = new ModelDelivery(context, inbox, Idle, _pace, model, clock, cancellationToken);
         _pace?.Begin();
 

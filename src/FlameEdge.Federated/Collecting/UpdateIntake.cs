@@ -168,11 +168,10 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since
                 ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0)
                 : null,
-            Seconds = round.Seconds,
             Plan = head.Plan,
             Blob = string.Empty,
             Report = head.HasReport ? report : null,
-        };
+        }.After(round.Seconds, head.Cores);
         update = await _store.AddAsync(update, arrived.Message.Body, cancellationToken);
         round.Count(worker, update, arrived.Message.Body.Length);
         return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };

@@ -103,7 +103,7 @@ internal sealed class Coordinator(RoleContext context) : IRole
     // A whole round passes between two questions. If the top aggregator is offline, only the patience applies.
     private TimeSpan Left()
     {
-        var bound = _channels.Top.Peers.Count > 0 ? (Rounds.Deadline * 2) + Rounds.Patience : Rounds.Patience;
+        var bound = _channels.Top.Peers.Count > 0 ? context.LongestSilence : Rounds.Patience;
         var left = bound - context.Time.GetElapsedTime(_lastReceivedAt);
         return left > TimeSpan.Zero
             ? left

@@ -35,6 +35,9 @@ internal sealed record ModelHead
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ScoreOnly { get; init; }
 
+    /// <summary>With the last model: the replicas that are asked for its score. They divide the trainers that they share.</summary>
+    public IReadOnlyList<string>? Replicas { get; init; }
+
     /// <summary>True if trainers also learn from their held-out rows, and send no score.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WithHeldOut { get; init; }
@@ -86,6 +89,9 @@ internal sealed record UpdateHead
 
     /// <summary>Seconds of training, including the wait for a processor; null if no feature uses them.</summary>
     public double? Trained { get; init; }
+
+    /// <summary>How long the worker has waited for a core; null if it has not.</summary>
+    public CoreTime? Cores { get; init; }
 
     /// <summary>The delta's weight: the number of samples, or 1 if the job's optimizer weights all clients equally.</summary>
     public required long Samples { get; init; }

@@ -23,7 +23,10 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
 
     /// <summary>True if <paramref name="other"/> is a late request from an aggregator that this worker belonged to before.</summary>
     public bool IsAfter(ModelRequest other) =>
-        Head.Ticket == 0 && From != other.From && Head.Run == other.Head.Run && (Round > other.Round || Head.Plan > other.Head.Plan);
+        Head.Ticket == 0
+        && From != other.From
+        && Head.Run == other.Head.Run
+        && (Round > other.Round || (Head.Plan > other.Head.Plan && !other.Head.ScoreOnly));
 
     public void Dispose() => Arrived.Dispose();
 }

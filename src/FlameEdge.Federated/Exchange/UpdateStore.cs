@@ -48,8 +48,16 @@ internal sealed record StoredUpdate
     /// <summary>The losses that the worker's sampler reported; null without a sampler.</summary>
     public Sampling.FedBalancerReport? Sampled { get; init; }
 
-    /// <summary>Seconds from sending the model until the whole update arrived; null if that is unknown.</summary>
+    /// <summary>Seconds from sending the model until the whole update arrived, without <see cref="Waited"/>; null if unknown.</summary>
     public double? Seconds { get; init; }
+
+    /// <summary>Seconds that the worker has waited for a core.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double Waited { get; init; }
+
+    /// <summary>This update with the seconds that it took, less those that its worker reports as waiting for a core.</summary>
+    public StoredUpdate After(double? seconds, CoreTime? report) =>
+        seconds is { } all && CoreTime.Split(all, report) is var (own, waited) ? this with { Seconds = own, Waited = waited } : this;
 
     /// <summary>The worker's time and traffic in the round, if a selector or sampler uses them; otherwise null.</summary>
     public Effort? Effort { get; init; }

@@ -8,10 +8,12 @@ using FlameEdge.Tasklets;
 namespace FlameEdge.Federated.HeldOut;
 
 /// <summary>A trainer's part in scoring. It scores each received model on the trainer's held-out rows before training.</summary>
-/// <param name="held">Null without such rows. A request for only a score then gets an empty one, so that no aggregator waits.</param>
+/// <param name="held">Null without such rows. An aggregator that expects a score then gets an empty one, so that it does not wait.</param>
 internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Dataset? held) : TrainerPart
 {
     private readonly RoleContext _context = local.Context;
+    private readonly bool _isExpected =
+        HeldScores.AreSent(local.Context) && ScoringTrainers.MayHoldRows(local.Context.Job, local.Context.Worker);
 
     /// <summary>Creates the part; null for an own loop without held-out rows, which answers for itself.</summary>
     public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken) =>
@@ -37,7 +39,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     /// </summary>
     public override async Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken)
     {
-        if (round.Terms.WithHeldOut || (held is null && !round.Terms.ScoreOnly))
+        if (round.Terms.WithHeldOut || (held is null && !round.Terms.ScoreOnly && !_isExpected))
         {
             return;
         }
@@ -51,11 +53,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
                 return;
             }
 
-            var score = await _context.Compute.RunAsync(
-                _context.Training.Threads,
-                () => Score(round.Received.Span, held, both.Token),
-                both.Token
-            );
+            var score = await local.Cores.RunAsync(() => Score(round.Received.Span, held, both.Token), both.Token);
             if (HeldScores.IsSecret(_context.Job))
             {
                 var figures = score.Numbers is { } numbers

@@ -23,6 +23,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     // The limit leaves room for a confusion matrix of 256 classes, which has 65 536 counts.
     private const int MaxBytes = 4 << 20;
     private const long MaxRows = 1L << 40;
+    private const int MaxTrainers = 1 << 20;
 
     /// <summary>
     /// The error sums of each measured value. Null if the labels are classes; empty if the model's outputs are not finite.
@@ -39,7 +40,15 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// <summary>The score of each dataset below an aggregator; null in a trainer's message.</summary>
     public IReadOnlyDictionary<string, SiteScore>? Sites { get; init; }
 
-    /// <summary>This score as that of one site.</summary>
+    /// <summary>The number of trainers below an aggregator whose rows are in the score; 0 in a trainer's message.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Trainers { get; init; }
+
+    /// <summary>The number of trainers below an aggregator that have no rows to score; 0 in a trainer's message.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int WithoutRows { get; init; }
+
+    /// <summary>This score as that of one site. An own loop's accuracy is as the loop gave it.</summary>
     public SiteScore ToSite() =>
         Named is not null && NamedSum.MeansOf(Named) is var (accuracy, loss, _)
             ? new(Rows, accuracy, loss)
@@ -52,7 +61,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             Numbers = score.Sums,
         };
 
-    /// <summary>The answer in round 0 of a worker that has no rows to score.</summary>
+    /// <summary>The answer of a worker that has no rows to score.</summary>
     public static HeldScore None(string run) => new(run, 0, 0, null, null);
 
     /// <summary>Adds another worker's score to this one.</summary>
@@ -95,6 +104,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                 message.Body.Length <= MaxBytes
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
                     is { Rows: >= 0 and <= MaxRows, Right: >= 0, NonFiniteRows: >= 0 } score
+                && score is { Trainers: >= 0 and <= MaxTrainers, WithoutRows: >= 0 and <= MaxTrainers }
                 && score.Right <= score.Rows
                 && score.NonFiniteRows <= score.Rows
                 && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)

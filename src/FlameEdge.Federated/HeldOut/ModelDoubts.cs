@@ -56,7 +56,15 @@ internal static class ModelDoubts
             && context.Description is { Window: null, Shape: null }
             && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
         var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
-        string?[] doubts = [ofPlan, .. ofData, .. ofScores, SiteScores.Doubt(last), SiteScores.DoubtOfLoss(last), OfRings(context)];
+        string?[] doubts =
+        [
+            ofPlan,
+            .. ofData,
+            .. ofScores,
+            SiteScores.Doubt(last),
+            SiteScores.DoubtOfLoss(last),
+            OfCoverage(context, last),
+        ];
         return [.. doubts.OfType<string>()];
     }
 
@@ -79,34 +87,21 @@ internal static class ModelDoubts
             ? [$"round {last.Round} has left the model unchanged: check that the loop trains it in each round, and not a copy"]
             : [];
 
-    // Only the loop of a ring's first member scores.
-    private static string? OfRings(RoleContext context)
+    // A job that only scores names the missing workers in a doubt of its own.
+    private static string? OfCoverage(RoleContext context, RoundResult last)
     {
-        if (context.Job.Method.Scoring != ScoringMode.ByUserCode)
+        if (last is not { Round: > 0, Coverage.IsPartial: true })
         {
             return null;
         }
 
-        var rings = context
-            .Job.Graph.Channels.Where(static channel => channel.Pair.First == channel.Pair.Second)
-            .Select(static channel => channel.Name)
-            .ToList();
-        var trainers = context.FindChannel(FunctionTags.RingAllReduce) is { } own
-            ? context.CohortOf(own)
-            :
-            [
-                .. context
-                    .Plan.Experiment(context.Worker)
-                    .Select(id => context.Plan.Find(id))
-                    .OfType<WorkerPlan>()
-                    .Where(static worker => worker.Dataset is not null),
-            ];
-        var places = trainers.SelectMany(static worker => worker.Groups).Where(place => rings.Contains(place.Key)).ToList();
-        var silent = places.Count - places.Distinct().Count();
-        return silent > 0
-            ? $"the score is that of {trainers.Count - silent} of {trainers.Count} trainers, because only one member of a ring scores: "
-                + "score the model at each site after the loop"
-            : null;
+        var hasRings = context.Job.Graph.Channels.Any(static channel => channel.Pair.First == channel.Pair.Second);
+        var why =
+            !hasRings ? "the others were offline or too slow: check these gateways"
+            : context.Job.Method.Scoring == ScoringMode.ByUserCode
+                ? "only one member of a ring scores: score the model at each site after the loop"
+            : "only one member of a ring scores: name an 'evaluation'";
+        return $"the score is that{ScoreCoverage.TextOf(last.Coverage)}, because {why}";
     }
 
     /// <summary>The warnings that follow from the scores alone.</summary>

@@ -35,14 +35,17 @@ internal sealed record NamedSum(long Rows, double Sum)
         return valid[true].Concat(valid[false].Take(OwnMetrics.MaxCount)).ToDictionary(StringComparer.Ordinal);
     }
 
-    /// <summary>The means. An accuracy that is no share, such as one in per cent, stays among the metrics.</summary>
+    /// <summary>The means. The accuracy may be in per cent. One below 0 or above 100 stays among the metrics.</summary>
     public static (double? Accuracy, double? Loss, IReadOnlyDictionary<string, double>? Metrics) MeansOf(
         IReadOnlyDictionary<string, NamedSum> sums
     )
     {
         var means = sums.ToDictionary(static sum => sum.Key, static sum => sum.Value.Sum / sum.Value.Rows, StringComparer.Ordinal);
         double? loss = means.Remove(Loss, out var mean) ? mean : null;
-        double? accuracy = means.TryGetValue(Accuracy, out var share) && share is >= 0 and <= 1 && means.Remove(Accuracy) ? share : null;
+        double? accuracy =
+            means.TryGetValue(Accuracy, out var given) && given is >= 0 and <= PercentAccuracy.Largest && means.Remove(Accuracy)
+                ? given
+                : null;
         return (accuracy, loss, OwnMetrics.Checked(means));
     }
 }

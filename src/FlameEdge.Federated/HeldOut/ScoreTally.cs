@@ -15,6 +15,7 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
         (double? Loss, IReadOnlyDictionary<string, NamedSum>? Named, IReadOnlyDictionary<string, SiteScore>? Sites)
     > _sums = new(StringComparer.Ordinal);
     private readonly TaskCompletionSource _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Dictionary<WorkerId, (int Trainers, int WithoutRows)> _counts = [];
     private HeldScore? _sum;
 
     /// <summary>Completes when all expected workers have answered.</summary>
@@ -23,10 +24,16 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     /// <summary>The expected workers that have not answered.</summary>
     public IReadOnlySet<WorkerId> Missing => _missing;
 
-    /// <summary>
-    /// The sum so far; null before the first score. Fractions are added in the order of names, so the order of arrival changes no digit.
-    /// </summary>
-    public HeldScore? Sum =>
+    /// <summary>The sum so far, which may have no rows, with the numbers of trainers that have answered.</summary>
+    public HeldScore Sum =>
+        (OfRows ?? HeldScore.None(run)) with
+        {
+            Trainers = Total(static counts => counts.Trainers),
+            WithoutRows = Total(static counts => counts.WithoutRows),
+        };
+
+    // Fractions are added in the order of names, so the order of arrival changes no digit.
+    private HeldScore? OfRows =>
         _sum is null
             ? null
             : _sum with
@@ -52,6 +59,11 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
         if (score.Rows > 0 && _sums.TryAdd(worker.Value, (score.Loss, score.Named, score.Sites)))
         {
             _sum = _sum?.Plus(score) ?? score;
+            _counts[worker] = (score.Trainers, score.WithoutRows);
+        }
+        else
+        {
+            _counts.TryAdd(worker, (0, score.WithoutRows));
         }
 
         _missing.Remove(worker);
@@ -60,4 +72,6 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
             _whole.TrySetResult();
         }
     }
+
+    private int Total(Func<(int Trainers, int WithoutRows), long> count) => (int)Math.Min(_counts.Values.Sum(count), int.MaxValue);
 }

@@ -37,12 +37,12 @@ internal static class SiteScores
         return round with { Sites = Bounded(scores) };
     }
 
-    /// <summary>The valid scores, sorted by name, up to the limit.</summary>
+    /// <summary>The valid scores, sorted by name, up to the limit. An own loop's accuracy may still be in per cent.</summary>
     public static IReadOnlyDictionary<string, SiteScore> Bounded(IEnumerable<KeyValuePair<string, SiteScore>> sites) =>
         new SortedDictionary<string, SiteScore>(
             sites
                 .Where(static site => site.Key.Length <= DescriptionText.MaxNameLength)
-                .Where(static site => site.Value is { Rows: > 0, Accuracy: null or (>= 0 and <= 1) })
+                .Where(static site => site.Value is { Rows: > 0, Accuracy: null or (>= 0 and <= PercentAccuracy.Largest) })
                 .DistinctBy(static site => site.Key, StringComparer.Ordinal)
                 .OrderBy(static site => site.Value.Accuracy ?? -site.Value.Loss)
                 .ThenBy(static site => site.Key, StringComparer.Ordinal)

@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Ring;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
@@ -23,6 +24,9 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     private readonly GroupUplink _uplink;
     private GroupMemberState? _state;
     private ParameterSet _values;
+
+    // The leader scores a model before its ring's round begins.
+    private CoreTime? _scoring;
 
     private GroupLearner(RoleContext context, LocalTraining training, GroupUplink uplink)
     {
@@ -132,6 +136,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             Ticket = terms.Ticket,
             Samples = outcome.Attempt.Total,
             Loss = outcome.Loss,
+            Cores = CoreTime.Sum(_scoring, outcome.Cores),
             HasReport = true,
         };
         var part = new GroupPart(head, [.. outcome.Verdicts]);
@@ -185,7 +190,12 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             return;
         }
 
-        if (_training.Loop is { } loop && await loop.ScoreAsync(request.Head.Run, model.Memory, cancellationToken) is { } score)
+        _training.Cores.Restart();
+
+        // An aggregator that asks only for a score waits for an answer, also from a loop that has no score.
+        var own = _training.Loop is { } loop ? await loop.ScoreAsync(request.Head.Run, model.Memory, cancellationToken) : null;
+        _scoring = _training.Cores.Report();
+        if ((own ?? (request.Head.ScoreOnly ? HeldScore.None(request.Head.Run) : null)) is { } score)
         {
             await _uplink.SendAsync(score, cancellationToken);
         }

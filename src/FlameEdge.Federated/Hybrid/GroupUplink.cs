@@ -183,7 +183,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     {
         _request = null;
         _superseded = null;
-        _asking.Start(token => _feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, token));
+        _asking.Start(token => _feed.NextAsync(Rounds.Patience, _context.LongestSilence, token));
     }
 
     private async Task StopAsync()

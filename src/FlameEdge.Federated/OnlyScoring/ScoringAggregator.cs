@@ -122,7 +122,7 @@ internal sealed class ScoringAggregator : IRole
                 : (Exception)new JobFailedException($"{lack}. Start the others, raise rounds.deadline or lower rounds.quorum.");
         }
 
-        return (sum is null ? round : round.With(sum, _context.Description)) with
+        return round.WithReceived(sum, _context) with
         {
             Verdicts = VerdictsWithout([.. missing]),
         };

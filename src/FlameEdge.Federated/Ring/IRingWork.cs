@@ -1,4 +1,5 @@
 using System.Buffers;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Ring;
@@ -48,6 +49,9 @@ internal sealed record RingOutcome(string Run, RingAttempt Attempt, IReadOnlyLis
 
     /// <summary>The bytes of each member since the last sum; empty except at the coordinator.</summary>
     public IReadOnlyList<WorkerTraffic> Traffic { get; init; } = [];
+
+    /// <summary>How much longer the round has taken because members waited for a core; null except at the coordinator.</summary>
+    public CoreTime? Cores { get; init; }
 
     /// <summary>The sample-weighted mean of the reported training losses, in nats; null if no member reported one.</summary>
     public double? Loss

@@ -32,6 +32,9 @@ internal sealed class LocalTraining : IDisposable
     /// <summary>The weight of this member's change.</summary>
     public long Samples => _local.Weight;
 
+    /// <inheritdoc cref="LocalModel.Cores"/>
+    public TrainerCores Cores => _local.Cores;
+
     /// <inheritdoc cref="LocalModel.Loop"/>
     public LocalLoop? Loop => _local.Loop;
 
@@ -61,9 +64,9 @@ internal sealed class LocalTraining : IDisposable
         var seed = _local.SeedOf(round);
         _local.BeginRound(round);
         var change = new float[Layout.Length];
+        Cores.Restart();
         var began = context.Time.GetTimestamp();
-        var result = await context.Compute.RunAsync(
-            context.Training.Threads,
+        var result = await Cores.RunAsync(
             () =>
                 Loop?.Train(round, seed, from.Memory, change, cancellationToken)
                 ?? _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)),
@@ -74,6 +77,7 @@ internal sealed class LocalTraining : IDisposable
         return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null)
         {
             Statistics = Layout.Statistics,
+            Cores = Cores.Report(),
         };
     }
 

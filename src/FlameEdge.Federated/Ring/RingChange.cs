@@ -1,3 +1,4 @@
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Ring;
@@ -10,4 +11,7 @@ internal sealed record RingChange(float[] Values, long Samples, double? Loss)
 {
     /// <summary>The places of the model's running statistics.</summary>
     public StatisticsRange Statistics { get; init; }
+
+    /// <summary>How long the member has waited for a core; null if it has not.</summary>
+    public CoreTime? Cores { get; init; }
 }

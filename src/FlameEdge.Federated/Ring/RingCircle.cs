@@ -62,7 +62,7 @@ internal sealed class RingCircle : IAsyncDisposable
     // Null in a ring without an aggregator above it.
     private ILedWork? Led => _work as ILedWork;
 
-    private TimeSpan LongestSilence => (_context.Job.Rounds.Deadline + _context.Job.Rounds.Patience) * 2;
+    private TimeSpan LongestSilence => _context.LongestSilence + _context.Job.Rounds.Patience;
 
     /// <summary>Joins the ring.</summary>
     public Task JoinAsync(long samples, CancellationToken cancellationToken) => _gathering.JoinAsync(samples, cancellationToken);

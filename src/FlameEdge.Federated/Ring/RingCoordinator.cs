@@ -142,7 +142,7 @@ internal sealed class RingCoordinator(
             && !round.Refused.ContainsKey(member.Worker)
             && (member.Worker == link.Self || link.Present.ContainsKey(member.Worker))
         );
-        ready.ForEach(member => round.SawReady(member.Worker));
+        ready.ForEach(member => round.SawReady(member.Worker, member.Place.Cores));
         var resolved = ready.Count + level.Count(member => member.Place.Refusal is not null) + round.Refused.Count;
         var isRestOffline = hasGathered && resolved >= link.Present.Count + 1;
         if (ready.Count < Quorum || !(resolved >= link.Size || isRestOffline || round.Age >= round.Deadline))
@@ -184,10 +184,11 @@ internal sealed class RingCoordinator(
 
         CrashPoint.Reach("ring-agreed");
         var run = work.Standing.Run.Length > 0 ? work.Standing.Run : Guid.NewGuid().ToString("n");
-        var outcome = new RingOutcome(run, whole, round.Verdicts(whole, table), round.Age.TotalSeconds)
+        var outcome = new RingOutcome(run, whole, round.Verdicts(whole, table), round.Elapsed.TotalSeconds)
         {
             Round = work.Standing.Round + 1,
             Traffic = link.TakeTraffic(),
+            Cores = round.Cores,
         };
 
         // The head names the state before the sum, so it is made first.

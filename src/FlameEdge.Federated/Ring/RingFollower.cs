@@ -91,7 +91,7 @@ internal sealed class RingFollower(
             return;
         }
 
-        var outcome = new RingOutcome(head.Run, whole, [], round.Age.TotalSeconds) { Round = work.Standing.Round + 1 };
+        var outcome = new RingOutcome(head.Run, whole, [], round.Elapsed.TotalSeconds) { Round = work.Standing.Round + 1 };
         await work.FollowAsync(outcome, head.Hash, body, cancellationToken);
     }
 

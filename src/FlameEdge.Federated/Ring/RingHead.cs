@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Ring;
@@ -75,6 +76,9 @@ internal sealed record RingHead
 
     /// <summary>Mean training loss, nats.</summary>
     public double? Loss { get; init; }
+
+    /// <summary>How long the member has waited for a core; null if it has not.</summary>
+    public CoreTime? Cores { get; init; }
 
     /// <summary>In <see cref="Done"/>, the bytes that the sender has sent in the ring since its last such message.</summary>
     public long? Sent { get; init; }

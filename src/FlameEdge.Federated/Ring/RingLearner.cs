@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Federated.Training;
 using FlameEdge.Models;
 using FlameEdge.Models.Modules;
 using FlameEdge.Parameters;
@@ -166,15 +167,11 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 () => Trainer.Evaluate(_evaluation, _context.Floor, cancellationToken),
                 cancellationToken
             );
-            result = result.With(score, _context.Description) with { Start = _start.Score };
+            result = result.With(score, _context.Description) with { Start = _start.Score, Coverage = CoverageOf(score) };
         }
         else if (_training.Loop is { } loop)
         {
-            _start.Take(_rounds.Count == 0 ? await loop.ScoreAsync(outcome.Run, _model.Memory, cancellationToken) : null);
-            if (await loop.ScoreAsync(outcome.Run, next.Memory, cancellationToken) is { } own)
-            {
-                result = result.With(own, _context.Description) with { Start = _start.Score };
-            }
+            result = await ScoreAsync(loop, outcome.Run, next, result, cancellationToken);
         }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
@@ -262,6 +259,34 @@ internal sealed class RingLearner : IRingWork, IDisposable
         throw new PayloadException("the received data is not the state of a ring");
     }
 
+    // In a ring over several programs, a member has only its own held-out rows.
+    private ScoreCoverage? CoverageOf(EvaluationResult score) =>
+        score.Samples > 0 && _context is { HasAllData: false, Job.Evaluation: null } ? ScoringTrainers.CoverageOf(_context, 1) : null;
+
+    private async Task<RoundResult> ScoreAsync(
+        LocalLoop loop,
+        string run,
+        ParameterSet next,
+        RoundResult result,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_rounds.Count == 0 && await loop.ScoreAsync(run, _model.Memory, cancellationToken) is { } first)
+        {
+            _start.Take(first with { Trainers = 1 });
+        }
+
+        if (await loop.ScoreAsync(run, next.Memory, cancellationToken) is not { } own)
+        {
+            return result;
+        }
+
+        var isPercent = _start.IsPercent || _rounds.Exists(static round => round.WasPercent == true);
+        result = result.WithReceived(own with { Trainers = 1 }, _context, isPercent);
+        _start.Follow(result);
+        return result with { Start = _start.Score };
+    }
+
     private (ParameterSet Next, ParameterSet Kept, string Hash) Next(RingOutcome outcome)
     {
         var next = new ParameterSet(_training.Layout);
@@ -282,8 +307,12 @@ internal sealed class RingLearner : IRingWork, IDisposable
     {
         _run = run;
         _model = next;
-        _rounds = [.. _rounds.Select(round => round.AsFormer()), result];
-        await SaveAsync(kept, [], cancellationToken);
+
+        // Earlier rounds may have been scored before the loops were known to give per cent.
+        var earlier = _rounds.ConvertAll(round => result.WasPercent == true ? PercentAccuracy.Converted(round) : round);
+        var converted = earlier.Where((round, index) => !ReferenceEquals(round, _rounds[index])).Select(_checkpoints.Again).ToList();
+        _rounds = [.. earlier.Select(static round => round.AsFormer()), result];
+        await SaveAsync(kept, converted, cancellationToken);
         Standing = new(run, result.Round, hash);
     }
 

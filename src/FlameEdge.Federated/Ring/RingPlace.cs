@@ -1,3 +1,5 @@
+using FlameEdge.Federated.Exchange;
+
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>The last known status of a ring's member.</summary>
@@ -18,4 +20,8 @@ internal sealed record RingPlace(
     double? Loss,
     int Number = 0,
     bool IsReported = true
-);
+)
+{
+    /// <summary>How long the member has waited for a core; null if it has not.</summary>
+    public CoreTime? Cores { get; init; }
+}

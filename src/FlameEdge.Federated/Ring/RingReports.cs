@@ -28,7 +28,10 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     public void Place(RingChange? change, string? refusal)
     {
         var incarnation = link.Inbox.Source.Endpoint.Incarnation;
-        Table[link.Self] = new RingPlace(work.Standing, incarnation, change?.Samples ?? 0, change is not null, refusal, change?.Loss);
+        Table[link.Self] = new RingPlace(work.Standing, incarnation, change?.Samples ?? 0, change is not null, refusal, change?.Loss)
+        {
+            Cores = change?.Cores,
+        };
         _receiver = null;
     }
 
@@ -77,6 +80,7 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
             IsReady = place.IsReady,
             Refusal = place.Refusal,
             Loss = place.Loss,
+            Cores = place.Cores,
         };
         link.Send(to, head, default, () => ReferenceEquals(Table[link.Self], place));
     }
@@ -90,6 +94,9 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
         }
 
         var samples = Math.Clamp(head.Samples, 0, RingLink.LargestWeight);
-        Table[arrived.Worker] = new(head.Standing, arrived.Incarnation, samples, head.IsReady, head.Refusal, head.Loss, head.Number);
+        Table[arrived.Worker] = new(head.Standing, arrived.Incarnation, samples, head.IsReady, head.Refusal, head.Loss, head.Number)
+        {
+            Cores = head.Cores,
+        };
     }
 }

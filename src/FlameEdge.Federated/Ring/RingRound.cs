@@ -1,4 +1,4 @@
-using FlameEdge.Federated.Collecting;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -10,14 +10,21 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
 {
     private readonly HashSet<WorkerId> _seen = [];
     private readonly Dictionary<WorkerId, string> _refused = [];
-    private readonly Dictionary<WorkerId, double> _readyAfter = [];
+    private readonly Dictionary<WorkerId, (double Own, double Waited)> _readyAfter = [];
     private long _openedAt = context.Time.GetTimestamp();
+    private bool _hasTimeLeft;
 
     /// <summary>How long the ring waits for its members' changes, and then for their sum.</summary>
     public TimeSpan Deadline => led?.Deadline ?? context.Job.Rounds.Deadline;
 
     /// <summary>The time since the round began.</summary>
-    public TimeSpan Age => context.Time.GetElapsedTime(_openedAt);
+    public TimeSpan Elapsed => context.Time.GetElapsedTime(_openedAt);
+
+    /// <summary>The time that counts towards the deadline. It starts again whenever a trainer of this process leaves the queue.</summary>
+    public TimeSpan Age => (_hasTimeLeft ? null : context.Queue?.Counted(Elapsed, Deadline)) ?? Elapsed;
+
+    /// <summary>How much longer the round has taken because members waited for a core.</summary>
+    public CoreTime? Cores => CoreTime.OfGroup(context, _readyAfter.Values);
 
     /// <summary>Members whose part of a sum was rejected, with the reason.</summary>
     public IReadOnlyDictionary<WorkerId, string> Refused => _refused;
@@ -25,6 +32,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
     /// <summary>Begins a round.</summary>
     public void Open()
     {
+        _hasTimeLeft = false;
         _refused.Clear();
         _readyAfter.Clear();
         _seen.Clear();
@@ -33,14 +41,17 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
     }
 
     /// <summary>Sets the round's age so that <paramref name="left"/> remains until the deadline.</summary>
-    public void SetTimeLeft(TimeSpan left) =>
+    public void SetTimeLeft(TimeSpan left)
+    {
+        _hasTimeLeft = true;
         _openedAt = context.Time.GetTimestamp() - (long)((Deadline - left).TotalSeconds * context.Time.TimestampFrequency);
+    }
 
     /// <summary>Records that a member has come online.</summary>
     public void Saw(WorkerId member) => _seen.Add(member);
 
     /// <summary>Records that a member's change is ready. The first time counts.</summary>
-    public void SawReady(WorkerId member) => _readyAfter.TryAdd(member, RoundCosts.SecondsOf(Age));
+    public void SawReady(WorkerId member, CoreTime? cores) => _readyAfter.TryAdd(member, CoreTime.Split(Elapsed.TotalSeconds, cores));
 
     /// <summary>Excludes a member from the round's further sums.</summary>
     public void Refuse(WorkerId member, string reason) => _refused[member] = reason;
@@ -64,7 +75,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
                 Verdict = Verdict.Counted,
                 Samples = samples,
                 Loss = place?.Loss,
-                Seconds = _readyAfter.TryGetValue(member, out var seconds) ? seconds : null,
+                Seconds = _readyAfter.TryGetValue(member, out var seconds) ? seconds.Own : null,
             };
         }
 

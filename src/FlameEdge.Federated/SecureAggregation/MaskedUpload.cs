@@ -64,9 +64,8 @@ internal sealed partial class MaskedUpload : TrainerPart
     /// <summary>Waits until the round's members are known, then masks the update and sends it.</summary>
     public override async Task<bool> SendAsync(LocalRound round, Func<Task<bool>> next, CancellationToken cancellationToken)
     {
-        var rounds = _context.Job.Rounds;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
-        using var deadline = new Deadline(((rounds.Deadline * 2) + rounds.Patience).Bounded(), _context.Time, either.Token);
+        using var deadline = new Deadline(_context.LongestSilence.Bounded(), _context.Time, either.Token);
         try
         {
             var values = new float[_layout.Length];

@@ -53,7 +53,7 @@ internal sealed class SecureAttempt
         Round = new CollectedRound(terms, cohort, layout.Length)
         {
             Sum = new ExactSum(layout.Length, terms.Step),
-            Clock = new(context.Time, context.Job.Rounds.Deadline),
+            Clock = new(context, context.Job.Rounds.Deadline),
         };
     }
 
@@ -199,16 +199,15 @@ internal sealed class SecureAttempt
         }
 
         _sum.Add(_keys[from].Index, _numbers);
-        _updates[from] = new()
+        _updates[from] = new StoredUpdate
         {
             Member = from.Value,
             Round = _terms.Round,
             Run = head.Run,
             Base = head.Base,
             Samples = head.Samples,
-            Seconds = Round.Seconds,
             Blob = string.Empty,
-        };
+        }.After(Round.Seconds, head.Cores);
     }
 
     /// <summary>Unmasks the sum and counts its members. If that fails, no member is counted.</summary>

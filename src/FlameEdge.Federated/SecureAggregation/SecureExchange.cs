@@ -27,7 +27,7 @@ internal sealed partial class SecureExchange(
 ) : IAsyncDisposable
 {
     private readonly BackgroundSends _sends = new(inbox.Source, context.Time, context.Logger, stopping);
-    private readonly RoundClock _clock = new(context.Time, deadline);
+    private readonly RoundClock _clock = new(context, deadline);
 
     private RoundTerms Terms => attempt.Round.Terms;
 
@@ -71,16 +71,14 @@ internal sealed partial class SecureExchange(
     public async Task ReceiveUntilAsync(Func<bool> isDone, double share, CancellationToken cancellationToken)
     {
         var limit = _clock.Deadline * share;
-        while (!isDone() && _clock.Elapsed < limit)
+        while (!isDone() && _clock.Counted < limit)
         {
             var expected = attempt.Round.Cohort.Count;
             context.Observer.RoundProgress(context.Worker.Id, Terms.Round, inbox.Present.Count, attempt.WithUpdate.Count, expected);
-            if (await inbox.NextAsync(limit - _clock.Elapsed, cancellationToken) is not { } item)
+            if (await inbox.NextAsync(limit - _clock.Counted, cancellationToken) is { } item)
             {
-                return;
+                Handle(item);
             }
-
-            Handle(item);
         }
     }
 

@@ -202,7 +202,7 @@ internal sealed class SelectedClients : Participation
                 LastRound = _state!.Number,
                 Loss = update.Loss ?? before.Loss,
                 SquaredLoss = SquaredLossOf(update) ?? before.SquaredLoss,
-                Seconds = update.Effort?.Seconds ?? before.Seconds,
+                Seconds = update.Effort is { } effort ? Math.Max(0, effort.Seconds - update.Waited) : before.Seconds,
                 Bytes = update.Effort?.Bytes ?? before.Bytes,
             };
 

@@ -13,11 +13,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Training;
 
 /// <summary>Trains and scores with a user's own loop, and checks that the loop does what the job's methods need.</summary>
-internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout layout)
+internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout layout, TrainerCores cores)
 {
     private const int NamesShown = 3;
 
     private readonly HashSet<string> _warnings = new(StringComparer.Ordinal);
+    private readonly UnreadSettings _unread = new(context);
     private int _idleRounds;
 
     /// <summary>The number of rows that the loop learns from.</summary>
@@ -27,10 +28,15 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
 
     /// <summary>Checks that the worker's loop fits the model, and loads the file into it.</summary>
     /// <exception cref="ModelMismatchException">The loop lacks a tensor of the file, or has another shape or frozen base.</exception>
-    public static async Task<LocalLoop> OpenAsync(RoleContext context, OwnModel model, CancellationToken cancellationToken)
+    public static async Task<LocalLoop> OpenAsync(
+        RoleContext context,
+        OwnModel model,
+        TrainerCores cores,
+        CancellationToken cancellationToken
+    )
     {
         var loop = context.OwnLoop ?? throw new TopologyException($"{context.Worker.Id} has no loop; run it with JobRunner");
-        var local = new LocalLoop(context, loop, model.Layout);
+        var local = new LocalLoop(context, loop, model.Layout, cores);
         if (loop.Offer.Rows is < 1 or > int.MaxValue)
         {
             throw local.Failed($"has {loop.Offer.Rows} rows, but needs 1 to {int.MaxValue}; check its data");
@@ -80,6 +86,12 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
             );
         }
 
+        _unread.Add(report.Read);
+        if (_unread.IsDue)
+        {
+            WarnOfUnreadSettings();
+        }
+
         var result = new TrainingResult(Rows, StepsOf(report), LossOf(report));
 
         // One such round may be chance: the received model can be the best one for this site's rows.
@@ -105,11 +117,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
             return null;
         }
 
-        var numbers = await context.Compute.RunAsync(
-            context.Training.Threads,
-            () => loop.Evaluate(values, cancellationToken),
-            cancellationToken
-        );
+        var numbers = await cores.RunAsync(() => loop.Evaluate(values, cancellationToken), cancellationToken);
         if (!numbers.TryGetValue("rows", out var rows) || !double.IsInteger(rows) || rows is < 0 or > int.MaxValue)
         {
             throw Failed("gives a score without a whole number of rows; return rows beside the other numbers");
@@ -148,6 +156,7 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
     /// <summary>Ends the loop of a completed job with its result. A fault of the loop no longer fails the job.</summary>
     public async Task FinishAsync(ReadOnlyMemory<float> result, CancellationToken cancellationToken)
     {
+        WarnOfUnreadSettings();
         try
         {
             await loop.FinishAsync(result, cancellationToken);
@@ -164,6 +173,14 @@ internal sealed class LocalLoop(RoleContext context, ILoop loop, ParameterLayout
     {
         WarnOfNoResult(cause);
         return FinishAsync(default, cancellationToken);
+    }
+
+    private void WarnOfUnreadSettings()
+    {
+        if (_unread.Warning() is { } warning)
+        {
+            WarnOnce(nameof(UnreadSettings), warning);
+        }
     }
 
     private void WarnOfNoResult(string cause) =>

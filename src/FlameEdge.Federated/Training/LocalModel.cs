@@ -15,6 +15,7 @@ internal sealed class LocalModel : IDisposable
     private LocalModel(RoleContext context, ModelSpec model, Dataset rows, OwnModel? own = null)
     {
         Context = context;
+        Cores = new(context);
         _model = model;
         Rows = rows;
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
@@ -33,11 +34,14 @@ internal sealed class LocalModel : IDisposable
     /// <summary>The client's context.</summary>
     public RoleContext Context { get; }
 
+    /// <summary>Runs the client's training and scoring.</summary>
+    public TrainerCores Cores { get; }
+
     /// <summary>The training rows; empty with a loop. A part that holds some back replaces them before the first round.</summary>
     public Dataset Rows { get; set; }
 
     /// <summary>The user's own loop, which has the rows and trains in place of an engine; null for other kinds of model.</summary>
-    public LocalLoop? Loop { get; private init; }
+    public LocalLoop? Loop { get; private set; }
 
     /// <summary>The weight of this client's updates.</summary>
     public long Weight => WeightOf(Loop?.Rows ?? Rows.Count);
@@ -116,7 +120,9 @@ internal sealed class LocalModel : IDisposable
         try
         {
             var noRows = new Dataset(model.Kind, [1], 1, ReadOnlyMemory<float>.Empty, ReadOnlyMemory<int>.Empty);
-            return new(context, model, noRows, own) { Loop = await LocalLoop.OpenAsync(context, own, cancellationToken) };
+            var local = new LocalModel(context, model, noRows, own);
+            local.Loop = await LocalLoop.OpenAsync(context, own, local.Cores, cancellationToken);
+            return local;
         }
         catch
         {

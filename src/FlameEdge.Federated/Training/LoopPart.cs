@@ -20,8 +20,8 @@ internal sealed class LoopPart(LocalModel local, LocalLoop loop, UpdateSender se
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
-            // An aggregator that asks only for a score waits for an answer, also from a loop that has no score.
-            var none = round.Terms.ScoreOnly ? HeldScore.None(round.Terms.Run) : null;
+            // A loop without a score answers too, so that the aggregator neither waits for it nor counts it as missing.
+            var none = round.Terms.ScoreOnly || HeldScores.AreSent(local.Context) ? HeldScore.None(round.Terms.Run) : null;
             if ((await loop.ScoreAsync(round.Terms.Run, round.Received[..Length], both.Token) ?? none) is { } score)
             {
                 await sender.SendAsync(round.Request.From, score.ToMessage(round.Number), both.Token);

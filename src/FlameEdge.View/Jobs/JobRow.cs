@@ -42,6 +42,9 @@ internal sealed record JobRow
 
     public int? EvaluationRows { get; init; }
 
+    /// <inheritdoc cref="ScoreCoverage.TextOf"/>
+    public string? Coverage { get; init; }
+
     /// <summary>Errors in measured values, such as <c>power 0.31 kW</c>, for a job that learns them.</summary>
     public string? Errors { get; init; }
 
@@ -119,6 +122,7 @@ internal sealed record JobRow
             ScoredVersion = status.ScoredVersion,
             Accuracy = status.Accuracy,
             EvaluationRows = status.EvaluationRows,
+            Coverage = ScoreCoverage.TextOf(status.Coverage),
             Errors = ErrorsOf(status.Numbers),
             Scores = status is { Loss: null, Metrics: null }
                 ? null

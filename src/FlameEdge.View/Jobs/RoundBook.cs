@@ -41,8 +41,16 @@ internal sealed class RoundBook
         _newest = time;
         ForgetAbove(notice.Round, version);
         var row = RoundRow.Of(notice);
+        var isKnown = _rounds.TryGetValue(notice.Round, out var known);
+
+        // After an aggregator's restart, only some trainers may score a round again.
+        if (isKnown && row.Coverage is not null && notice.IsLastScore != true && HasWholeScore(known.Row))
+        {
+            return;
+        }
+
         Put(
-            _rounds.TryGetValue(notice.Round, out var known) && known.Row.CountedNames is not null
+            isKnown && known.Row.CountedNames is not null
                 ? row with
                 {
                     CountedNames = known.Row.CountedNames,
@@ -88,6 +96,8 @@ internal sealed class RoundBook
         _step = 1;
         ForgetAbove(0, version);
     }
+
+    private static bool HasWholeScore(RoundRow row) => row.Coverage is null && row is not { Accuracy: null, Loss: null, Metrics: null };
 
     private void Put(RoundRow row, long version)
     {

@@ -21,6 +21,9 @@ internal sealed record RoundRow
     /// <summary>The other numbers of an own loop, by name.</summary>
     public IReadOnlyDictionary<string, double>? Metrics { get; init; }
 
+    /// <summary>The words after a partial score, with a leading space; null for any other.</summary>
+    public string? Coverage { get; init; }
+
     public double? Seconds { get; init; }
 
     public long? BytesUp { get; init; }
@@ -44,6 +47,7 @@ internal sealed record RoundRow
             Accuracy = notice.Accuracy,
             Loss = notice.Loss,
             Metrics = OwnMetrics.Checked(notice.Metrics),
+            Coverage = ScoreCoverage.TextOf(ScoreCoverage.Checked(notice.Coverage)),
             Seconds = notice.Seconds,
             BytesUp = notice.BytesUp,
             Counted = notice.Counted,
@@ -63,6 +67,7 @@ internal sealed record RoundRow
             Accuracy = round.Accuracy,
             Loss = round.Loss,
             Metrics = OwnMetrics.Checked(round.Metrics),
+            Coverage = ScoreCoverage.TextOf(ScoreCoverage.Checked(round.Coverage)),
             Seconds = Math.Round(round.Seconds, 3),
             BytesUp = round.BytesUp,
             Counted = round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted),

@@ -15,6 +15,9 @@ internal sealed record VersionRow(
     int? Gateways
 )
 {
+    /// <inheritdoc cref="ScoreCoverage.TextOf"/>
+    public string? Coverage { get; init; }
+
     public static VersionRow Of(JobVersion version) =>
         new(
             version.Name,
@@ -25,5 +28,8 @@ internal sealed record VersionRow(
             JobRow.ErrorsOf(version.Numbers),
             version.Loss is null ? null : OwnMetrics.TextOf(version.Accuracy, version.Loss, null),
             version.Gateways
-        );
+        )
+        {
+            Coverage = ScoreCoverage.TextOf(version.Coverage),
+        };
 }

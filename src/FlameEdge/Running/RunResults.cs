@@ -145,6 +145,7 @@ internal sealed class RunResults(
             Importance = end.Importance,
             Delays = end.Delays,
             FormerAccuracy = end.Start?.Accuracy,
+            FormerCoverage = end.Start?.Coverage,
             FormerNumbers = end.Start?.Numbers,
             Rounds = end.Rounds,
         };

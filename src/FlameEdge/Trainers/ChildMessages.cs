@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Models.Loops;
 
 namespace FlameEdge.Trainers;
 
@@ -51,13 +52,22 @@ internal sealed record ChildRequest(string Do)
 /// <summary>A child's answer to a request.</summary>
 /// <param name="Numbers">What it reports; null stands for a number that is not finite.</param>
 /// <param name="HasReadProximal">True if its loop has read the round's proximal.</param>
-internal sealed record ChildAnswer(Dictionary<string, double?> Numbers, bool HasReadProximal = false)
+/// <param name="Read">The names of the round's other settings that its loop has read.</param>
+internal sealed record ChildAnswer(Dictionary<string, double?> Numbers, bool HasReadProximal = false, HashSet<string>? Read = null)
 {
     /// <summary>The hashes of the frozen tensors that <c>load</c> has named.</summary>
     public Dictionary<string, string>? Hashes { get; init; }
 
     /// <summary>A frozen tensor that the round has changed.</summary>
     public string? Changed { get; init; }
+
+    /// <summary>The settings of <see cref="Read"/>; null without it.</summary>
+    public RoundSettings? ReadSettings() =>
+        Read is null
+            ? null
+            : (Read.Contains("learning_rate") ? RoundSettings.LearningRate : RoundSettings.None)
+                | (Read.Contains("epochs") ? RoundSettings.Epochs : RoundSettings.None)
+                | (Read.Contains("batch_size") ? RoundSettings.BatchSize : RoundSettings.None);
 }
 
 /// <summary>Source-generated JSON for the messages between a worker and its child.</summary>

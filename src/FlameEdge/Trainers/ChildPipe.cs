@@ -122,7 +122,7 @@ internal sealed class ChildPipe(Stream pipe)
         }
 
         var numbers = answer.Numbers.ToDictionary(static one => one.Key, static one => one.Value ?? double.NaN, StringComparer.Ordinal);
-        return new(numbers, answer.HasReadProximal) { ChangedFrozen = answer.Changed };
+        return new(numbers, answer.HasReadProximal, answer.ReadSettings()) { ChangedFrozen = answer.Changed };
     }
 
     /// <summary>Lets the child's loop end. There is no answer.</summary>

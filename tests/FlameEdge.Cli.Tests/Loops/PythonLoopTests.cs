@@ -31,6 +31,19 @@ public sealed class PythonLoopTests : Tool
     }
 
     [Fact]
+    public async Task A_script_gets_a_warning_for_the_settings_that_it_never_reads()
+    {
+        var (exit, output, error) = await RunAsync([
+            .. Run("training={ learningRate: 0.1, epochs: 2, batchSize: 8 }"),
+            "--set",
+            "model.settings.how=reads",
+        ]);
+
+        Assert.True(exit == 0, output + error);
+        Assert.Contains("the job sets training.learningRate, which the loop has not read", output + error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_client_in_the_form_of_Flower_runs_from_its_own_first_weights()
     {
         var (exit, output, error) = await RunAsync(Run("model={ kind: own, trainer: mine, settings: { how: flower } }"));

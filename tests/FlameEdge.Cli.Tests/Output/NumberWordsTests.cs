@@ -77,6 +77,17 @@ public sealed class NumberWordsTests : IDisposable
         Assert.Contains("power error 2.00 kW on 9 rows", TextOf(s_classes, numbers), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(4, null, "on 9 rows of 4 of 20 trainers")]
+    [InlineData(20, 7, "on 9 rows in round 7")]
+    public void A_score_names_its_trainers_or_its_round_if_it_is_not_the_newest_of_all(int scored, int? round, string words)
+    {
+        var status = s_classes with { Coverage = new(scored, 20) { Round = round } };
+
+        Assert.Contains(words, TextOf(status), StringComparison.Ordinal);
+        Assert.Contains(words, JobViews.Line(status), StringComparison.Ordinal);
+    }
+
     private static string TextOf(params JobStatus[] jobs)
     {
         using var output = new StringWriter();

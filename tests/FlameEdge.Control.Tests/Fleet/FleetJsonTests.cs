@@ -294,6 +294,7 @@ public sealed class FleetJsonTests
                     ScoredVersion = "j@12345678",
                     Accuracy = 0.5,
                     EvaluationRows = 4,
+                    Coverage = new(3, 3) { Round = 1 },
                     Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]),
                     Loss = 2,
                     Metrics = new Dictionary<string, double> { ["dice"] = 1 },
@@ -308,6 +309,7 @@ public sealed class FleetJsonTests
                     NextRun = DateTimeOffset.UnixEpoch,
                     FormerAccuracy = 0.25,
                     FormerNumbers = [new("power", null, 4, 2, 3, null)],
+                    FormerCoverage = new(1, 3),
                     IsFormerOfOtherRows = true,
                     Versions =
                     [
@@ -331,7 +333,8 @@ public sealed class FleetJsonTests
                 },
                 """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true"""
                     + ""","scoredVersion":"j@12345678","accuracy":0.5"""
-                    + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
+                    + ""","evaluationRows":4,"coverage":{"scored":3,"trainers":3,"round":1}"""
+                    + ""","matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
                     + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
                     + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
                     + ""","rmse":6}}],"loss":2,"metrics":{"dice":1},"importance":[{"feature":"speed","share":1}]"""
@@ -339,7 +342,7 @@ public sealed class FleetJsonTests
                     + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
                     + ""","sites":[{"worker":"s","agent":"a","result":"its model"}]"""
                     + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
-                    + ""","rmse":3}],"isFormerOfOtherRows":true"""
+                    + ""","rmse":3}],"formerCoverage":{"scored":1,"trainers":3},"isFormerOfOtherRows":true"""
                     + ""","versions":[{"name":"j@12345678","state":"current","time":"1970-01-01T00:00:00Z"}],"versionCount":1"""
                     + ""","model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
                     + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""

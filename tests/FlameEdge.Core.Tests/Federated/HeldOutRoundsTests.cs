@@ -104,6 +104,34 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
             (round.Model, round.Accuracy, round.EvaluationRows, round.Loss!.Value.ToString("G12", CultureInfo.InvariantCulture));
     }
 
+    [Theory]
+    [InlineData("flat")]
+    [InlineData("tree")]
+    public async Task Devices_that_a_selector_has_passed_over_give_the_last_score_too(string topology)
+    {
+        var plan = Plan(topology, "local");
+        var one = new SelectorSpec { Kind = SelectorSpec.Random, Count = 1 };
+        var graph = plan.Job.Graph with { Channels = [.. plan.Job.Graph.Channels.Select(channel => channel with { Selector = one })] };
+
+        var apart = await RunApartAsync(new(plan.Job with { Graph = graph, Rounds = s_rounds with { Count = 2 } }, plan.Workers));
+
+        Assert.Equal(
+            [(9, new(1, Devices)), (Devices * 9, new ScoreCoverage(Devices, Devices))],
+            apart.End!.Rounds.Select(static round => (round.EvaluationRows, round.Coverage))
+        );
+    }
+
+    [Fact]
+    public async Task A_ring_on_several_devices_reports_that_one_of_them_has_scored()
+    {
+        var apart = await RunApartAsync(Plan("ring", "local"));
+
+        Assert.Equal(new(1, Devices), apart.End!.Rounds[^1].Coverage);
+        Assert.Contains(apart.End.Doubts, static doubt =>
+            doubt.StartsWith("the score is that of 1 of 4 trainers", StringComparison.Ordinal)
+        );
+    }
+
     // The last device holds out too few rows for a score, and must not delay the others.
     [Theory]
     [InlineData("flat")]

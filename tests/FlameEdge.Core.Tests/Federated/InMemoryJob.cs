@@ -34,6 +34,10 @@ internal sealed class InMemoryJob(JobPlan plan)
 
     public bool Repeats { get; init; }
 
+    public int Cores { get; init; } = 16;
+
+    public bool IsSimulated { get; init; }
+
     public RecordingObserver Observer { get; init; } = new();
 
     /// <summary>Takes the lines that an agent would not publish; null leaves them to the observer.</summary>
@@ -69,8 +73,9 @@ internal sealed class InMemoryJob(JobPlan plan)
             Replay = Replay,
             Start = Start,
             Repeats = Repeats,
+            IsSimulated = IsSimulated,
             Time = Time,
-            ComputeLimit = 16,
+            ComputeLimit = Cores,
         };
         await new JobRunner(setup).RunAsync(cancellationToken);
         return Observer;

@@ -49,8 +49,10 @@ public class OwnLoopTests
 
     [Theory]
     [InlineData(0.8196, 0.8196, null)]
-    [InlineData(81.96, null, 81.96)]
-    public async Task An_accuracy_is_not_rounded_to_rows_and_one_in_per_cent_is_a_metric(double given, double? accuracy, double? metric)
+    [InlineData(81.96, 0.8196, null)]
+    [InlineData(1.0000001, 1.0, null)]
+    [InlineData(181.96, null, 181.96)]
+    public async Task An_accuracy_is_not_rounded_to_rows_and_one_above_100_is_a_metric(double given, double? accuracy, double? metric)
     {
         using var job = new LineFit();
 

@@ -82,6 +82,7 @@ internal static class JobAssembly
             Evaluation = draft.Evaluation is { } evaluation ? new DatasetId(evaluation.Value) : null,
             Model = ScoringChecks.Mark(ModelOf(draft), draft),
             Training = draft.Training,
+            TrainingKeys = [.. OwnLoopChecks.KeysOf((draft.Root as SpecMapping)?["training"]).Select(static key => key.Text)],
             Rounds = draft.Rounds,
             Optimizer = draft.OptimizerSpec,
             Robust = draft.Robust,

@@ -84,7 +84,8 @@ internal static class OwnLoopChecks
 
     private static bool IsUnseen(string key) => JobKeys.Training.Contains(key) && !s_training.Contains(key);
 
-    private static IEnumerable<SpecScalar> KeysOf(SpecNode? node) =>
+    /// <summary>The keys of a section that have a value.</summary>
+    public static IEnumerable<SpecScalar> KeysOf(SpecNode? node) =>
         ((node as SpecMapping)?.Entries ?? [])
             .Where(static entry => entry.Value is not SpecScalar { IsNull: true })
             .Select(static entry => entry.Key);

@@ -46,7 +46,7 @@ internal sealed class DelegateLoop(LoopSite site, Func<TrainerSite, OwnTrainer> 
         Guard(nameof(OwnTrainer.Train), () => numbers = Trainer.Train(round), round.Cancellation);
         round.Cancellation.ThrowIfCancellationRequested();
         Guard("its weights", () => SubtractFromWeights(change.Span), round.Cancellation);
-        return new(numbers ?? [], round.WasProximalRead)
+        return new(numbers ?? [], round.WasProximalRead, round.Read)
         {
             ChangedFrozen = _base?.DifferentIn(HashesOf(_base, round.Cancellation)).FirstOrDefault(),
         };

@@ -43,7 +43,8 @@ internal sealed record LoopOffer(IReadOnlyList<WeightTensor> Tensors, long Rows,
 /// <summary>What a loop reports of a round.</summary>
 /// <param name="Numbers">Its <c>loss</c> and <c>steps</c>, if it gives them.</param>
 /// <param name="HasReadProximal">True if it has read the strength of the proximal term.</param>
-internal sealed record LoopReport(IReadOnlyDictionary<string, double> Numbers, bool HasReadProximal)
+/// <param name="Read">The other settings that it has read; null if a script's own copy of the module does not report them.</param>
+internal sealed record LoopReport(IReadOnlyDictionary<string, double> Numbers, bool HasReadProximal, RoundSettings? Read)
 {
     /// <summary>A tensor of the frozen base that the round has changed; null if there is none.</summary>
     public string? ChangedFrozen { get; init; }

@@ -10,13 +10,25 @@ public sealed class TrainerRound
     public int Seed { get; init; }
 
     /// <summary>The job's <c>training.learningRate</c>, after its decay.</summary>
-    public double LearningRate { get; init; }
+    public double LearningRate
+    {
+        get => Reading(RoundSettings.LearningRate, field);
+        init;
+    }
 
     /// <summary>The job's <c>training.epochs</c>.</summary>
-    public int Epochs { get; init; }
+    public int Epochs
+    {
+        get => Reading(RoundSettings.Epochs, field);
+        init;
+    }
 
     /// <summary>The job's <c>training.batchSize</c>; null for all rows.</summary>
-    public int? BatchSize { get; init; }
+    public int? BatchSize
+    {
+        get => Reading(RoundSettings.BatchSize, field);
+        init;
+    }
 
     /// <summary>FedProx's μ. If it is above 0, the loop must add μ/2 · ‖weights − weights at the round's start‖² to its loss.</summary>
     public double Proximal
@@ -33,4 +45,12 @@ public sealed class TrainerRound
     public CancellationToken Cancellation { get; init; }
 
     internal bool WasProximalRead { get; private set; }
+
+    internal RoundSettings Read { get; private set; }
+
+    private T Reading<T>(RoundSettings setting, T value)
+    {
+        Read |= setting;
+        return value;
+    }
 }

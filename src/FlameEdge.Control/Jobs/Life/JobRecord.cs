@@ -161,6 +161,8 @@ internal sealed class JobRecord
 
     public int? EvaluationRows { get; set; }
 
+    public ScoreCoverage? Coverage { get; set; }
+
     public ConfusionMatrix? Matrix { get; set; }
 
     public IReadOnlyList<NumberScore>? Numbers { get; set; }
@@ -300,7 +302,13 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
 
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
+    public ScoreCoverage? FormerCoverage { get; init; }
+
     public int? EvaluationRows { get; init; }
+
+    public ScoreCoverage? Coverage { get; init; }
+
+    public bool? IsLastScore { get; init; }
 
     public ConfusionMatrix? Matrix { get; init; }
 

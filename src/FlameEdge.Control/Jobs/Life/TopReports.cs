@@ -41,13 +41,18 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
             tops.ForEach(top => _states[top.Id] = report);
         }
 
-        if (named is [{ Run: var run }])
+        var isKept = false;
+        if (named is [{ } result])
         {
-            run.Score = ModelScore.Of(report.Accuracy, report.Numbers, report.Loss, report.EvaluationRows) ?? run.Score;
-            run.FormerScore = ModelScore.Of(report.FormerAccuracy, report.FormerNumbers) ?? run.FormerScore;
+            var run = result.Run;
+            isKept = KeepsWholeScore(result, report);
+            var score = ModelScore.Of(report.Accuracy, report.Numbers, report.Loss, report.EvaluationRows, report.Coverage);
+            run.Score = isKept ? run.Score : score ?? run.Score;
+            run.FormerScore = ModelScore.Of(report.FormerAccuracy, report.FormerNumbers, coverage: report.FormerCoverage)
+                ?? run.FormerScore;
         }
 
-        if (named.Contains(record.Results[0]))
+        if (named.Contains(record.Results[0]) && !isKept)
         {
             TakeScores(report);
         }
@@ -59,6 +64,34 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
         var round = Math.Min(reported ?? 0, places.Reading.Job?.Rounds.Count ?? 0);
         record.Round = Math.Max(record.Round, round);
         result?.Run.Round = Math.Max(result.Run.Round, round);
+    }
+
+    // A partial score never replaces a whole one, which is marked with its round instead. The run's result always gets its own score.
+    private bool KeepsWholeScore(ResultRecord result, TopAggregatorReport report)
+    {
+        var run = result.Run;
+        if (ScoreCoverage.Checked(report.Coverage) is not { } coverage)
+        {
+            return false;
+        }
+
+        if (!coverage.IsPartial || report.IsLastScore == true || run.WholeScoreRound is not { } round)
+        {
+            run.WholeScoreRound = coverage.IsPartial ? null : report.Round;
+            return false;
+        }
+
+        if (report.Round > round && run.Score is { Coverage: { } ofRun } score)
+        {
+            run.Score = score with { Coverage = ofRun with { Round = round } };
+        }
+
+        if (report.Round > round && result == record.Results[0] && record.Coverage is { } ofJob)
+        {
+            record.Coverage = ofJob with { Round = round };
+        }
+
+        return true;
     }
 
     // The job's status has the scores of its first result.
@@ -81,18 +114,22 @@ internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWo
             record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
             record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;
             record.Metrics = OwnMetrics.Checked(report.Metrics);
-            record.EvaluationRows = report.EvaluationRows;
         }
         else if (report.Accuracy is >= 0 and <= 1)
         {
             record.Accuracy = report.Accuracy;
             record.Matrix = report.Matrix;
-            record.EvaluationRows = report.EvaluationRows;
         }
         else if (report.Numbers is { Count: > 0 } numbers && numbers.All(static number => number is { Label: not null, Mae: >= 0 }))
         {
             record.Numbers = numbers;
-            record.EvaluationRows = report.EvaluationRows;
         }
+        else
+        {
+            return;
+        }
+
+        record.EvaluationRows = report.EvaluationRows;
+        record.Coverage = ScoreCoverage.Checked(report.Coverage);
     }
 }

@@ -31,6 +31,7 @@ internal static class JobNotes
             IsLive = JobText.IsLive(record.Text) ? true : null,
             Accuracy = record.Accuracy,
             EvaluationRows = record.EvaluationRows,
+            Coverage = record.Coverage,
             Matrix = record.Matrix,
             Numbers = record.Numbers,
             Loss = record.Loss,

@@ -22,6 +22,7 @@ internal static class RunNotes
             NextRun = NextRun.TimeOf(life),
             FormerAccuracy = former?.Accuracy,
             FormerNumbers = former?.Numbers,
+            FormerCoverage = former?.Coverage,
             IsFormerOfOtherRows = measured is null && former is not null ? true : null,
         };
     }

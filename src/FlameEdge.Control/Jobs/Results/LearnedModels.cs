@@ -76,6 +76,7 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
             record.Numbers = score.Numbers;
             record.Loss = score.Loss;
             record.EvaluationRows = score.Rows;
+            record.Coverage = score.Coverage;
         }
     }
 

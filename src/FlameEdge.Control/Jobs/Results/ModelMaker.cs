@@ -75,7 +75,7 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
     // The aggregator's messages can be lost.
     private static ModelScore? ScoreOf(ReadOnlyMemory<byte> snapshot) =>
         RunSnapshot.RoundsOf(snapshot) is [.., var last]
-            ? ModelScore.Of(last.Accuracy, last.Numbers, last.Loss, last.EvaluationRows)
+            ? ModelScore.Of(last.Accuracy, last.Numbers, last.Loss, last.EvaluationRows, last.Coverage)
             : null;
 }
 

@@ -23,6 +23,9 @@ internal sealed class ResultProgress
 
     public ModelScore? Score { get; set; }
 
+    /// <summary>The round of the newest score, if that covers all trainers; else null.</summary>
+    public int? WholeScoreRound { get; set; }
+
     /// <summary>The score of the model that the run started from, on this run's rows.</summary>
     public ModelScore? FormerScore { get; set; }
 

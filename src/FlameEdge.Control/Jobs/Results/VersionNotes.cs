@@ -152,6 +152,7 @@ internal static class VersionNotes
             Numbers = version.Score?.Numbers,
             Loss = version.Score?.Loss,
             EvaluationRows = version.Score?.Rows,
+            Coverage = version.Score?.Coverage,
             Document = version.Source?.Document,
             Checkpoint = version.Source?.Checkpoint,
             Predictor = version.Predictor,

@@ -17,8 +17,9 @@ export function size(bytes) {
   return `${digits(value)} ${sizes[unit]}`;
 }
 
-/** How good a job's model is. */
-export const scoreOf = row => row.errors ?? row.scores ?? (typeof row.accuracy === "number" ? share(row.accuracy) : "–");
+/** How good a job's model is. `rows` follows the figures. A score of only some trainers says so. */
+export const scoreOf = (row, rows = "") =>
+  `${row.errors ?? row.scores ?? share(row.accuracy)}${rows}${row.coverage ?? ""}`;
 
 /** Several names, the first ones in full. */
 export function some(names, most = 5) {

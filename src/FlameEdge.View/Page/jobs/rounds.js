@@ -72,9 +72,10 @@ export class Rounds {
     }
 
     const score = scoreOf(rounds, metrics);
+    const scoreText = round => `${score.of(round)}${round.coverage ?? ""}`;
     const rows = this.#stretches(rounds.slice(-mostListed), deviceOf).reverse().map(({ first, last, counted, reasons }) => [
       first === last ? `Round ${count(first.round)}` : `Rounds ${count(first.round)} to ${count(last.round)}`,
-      score.of(first) === score.of(last) ? score.of(last) : `${score.of(first)} to ${score.of(last)}`,
+      scoreText(first) === scoreText(last) ? scoreText(last) : `${scoreText(first)} to ${scoreText(last)}`,
       typeof last.seconds === "number" ? `${digits(last.seconds)}\u00a0s` : "–",
       counted,
       reasons.length === 0 ? "" : element("ul", {}, ...reasons.map(reason => element("li", {}, reason))),

@@ -113,7 +113,7 @@ export class JobView {
     const scoredRows = row.evaluationRows ? ` on ${count(row.evaluationRows)} rows` : "";
     this.#showFacts(isGone ? [] : [
       ["Round", row.round > 0 ? `${count(row.round)} of ${count(row.rounds)}` : null],
-      [row.errors ? "Errors" : row.scores ? "Scores" : "Accuracy", hasScore ? `${scoreOf(row)}${scoredRows}` : null],
+      [row.errors ? "Errors" : row.scores ? "Scores" : "Accuracy", hasScore ? scoreOf(row, scoredRows) : null],
       ["Measured for", hasScore ? row.scoredVersion : null],
       ["Workers", hasEnded(row) ? null : Object.entries(row.workers).map(([phase, number]) => `${count(number)} ${phase}`).join(", ")],
       ["Run", row.run ? `${row.run}${row.nextRun ? `, the next one at ${clock(row.nextRun)}` : ""}` : null],
