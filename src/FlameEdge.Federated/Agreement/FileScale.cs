@@ -37,7 +37,13 @@ internal sealed class FileScale(DescribedFile file, DataDescription present)
 
         if (IsInModel)
         {
-            var filled = description.Features.Select(feature => feature with { Fill = FillOf(feature) });
+            var filled = description.Features.Select(feature =>
+                feature with
+                {
+                    Fill = FillOf(feature),
+                    FillDeviation = DeviationOf(feature),
+                }
+            );
             return Neutral(description with { Features = [.. filled], Scale = 1, Standardize = "none", KeepsScale = true });
         }
 
@@ -69,6 +75,14 @@ internal sealed class FileScale(DescribedFile file, DataDescription present)
         {
             { Fill: { } fill } => fill,
             { Mean: [var mean] } => mean / Known.Scale,
+            _ => null,
+        };
+
+    private double? DeviationOf(DescribedFeature feature) =>
+        _known.Find(feature) switch
+        {
+            { Fill: not null } known => known.FillDeviation,
+            { Deviation: [var deviation] } when !Known.HasNeutralScale => deviation / Known.Scale,
             _ => null,
         };
 

@@ -26,6 +26,7 @@ internal sealed record CellGuesses(float[][] Numbers, string[][] Texts)
             (double Mean, double Deviation)? figures =
                 feature.Kind != "value" ? null
                 : local is not null ? (local.Mean[place], local.Deviation[place])
+                : description.IsScaledInModel && feature is { Fill: { } fill, FillDeviation: { } spread } ? (fill, spread)
                 : hasFigures && feature is { Mean: [var mean], Deviation: [var deviation] } ? (mean, deviation)
                 : null;
             numbers.AddRange(NumbersOf(feature, figures, description.Scale).Select(value => (feature.Input, (float)value)));

@@ -45,6 +45,10 @@ public sealed record DescribedFeature
     [JsonInclude]
     internal double? Fill { get; init; }
 
+    /// <summary>The deviation of the learned values around <see cref="Fill"/>; null if it is not known.</summary>
+    [JsonInclude]
+    internal double? FillDeviation { get; init; }
+
     /// <summary>True if a feature of the calendar was made from times in UTC.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
