@@ -50,6 +50,23 @@ public class FreezingTests
         }
     }
 
+    [Theory]
+    [InlineData]
+    [InlineData("tensor", "tensor_1")]
+    public void The_learned_values_of_a_file_are_counted_without_samples(params string[] frozen) =>
+        ModelBytes.WithFile(ModelBytes.Classifier(), path =>
+        {
+            var spec = new ModelSpec
+            {
+                Kind = "onnx",
+                Path = path,
+                Freeze = frozen,
+            };
+            using var trainer = Trainers.Open(spec, s_data, s_training);
+
+            Assert.Equal(trainer.Layout.Length, FileModel.LearnedValues(spec));
+        });
+
     [Fact]
     public void A_frozen_part_of_a_file_keeps_its_values_and_the_score_is_that_of_the_file() =>
         ModelBytes.WithFile(ModelBytes.Classifier(), path =>
