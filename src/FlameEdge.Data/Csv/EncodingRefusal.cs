@@ -113,12 +113,12 @@ internal static class EncodingRefusal
             .FirstOrDefault(pattern => !right.Any(other => FileEncodings.Matches(pattern, other)), string.Join('/', parts));
     }
 
-    // These characters have a meaning in the value, or between double quotes in a shell.
+    // These characters have a meaning in the value or in a shell, or begin a quote that an error message shortens.
     private static string PatternOf(string path) =>
         string.Concat(
             path.Select(static letter =>
                 letter == '\\' ? '/'
-                : ",*\"$`!".Contains(letter, StringComparison.Ordinal) ? '?'
+                : ",*'\"$`!".Contains(letter, StringComparison.Ordinal) ? '?'
                 : letter
             )
         );
