@@ -45,9 +45,9 @@ public sealed class PlantTests
         Assert.True(set.IsReachedBy(run.Figure), $"{set.Name}, seed {seed}: {run.Figure} misses {set.Goal}");
         Assert.InRange(run.BytesDown, 1, MostBytesDown);
 
-        // 31 nodes try 8 features in 9 cells, and 32 leaves have two sums for each output. The rest is the payload's header.
+        // 31 nodes try 8 features in 9 cells, and 32 leaves have two sums for each output. Cells without rows are not sent.
         var sums = (31 * 8 * 9 * (run.Outputs + 2)) + (64 * run.Outputs);
-        Assert.InRange(run.BytesUp - (sums * sizeof(float)), 0, 64);
+        Assert.InRange(run.BytesUp, 1, sums * sizeof(float));
         return run;
     }
 
