@@ -11,6 +11,9 @@ internal sealed class BoostedTrees(int trees, int depth) : LearningMethod
     // Without a description, files would be read by the former rules, which know no trees.
     public override bool NeedsDescription => true;
 
+    // A range without rows has only zeros.
+    public override bool HasSparseUpdates => true;
+
     // The outputs change only when the first tree has all its levels.
     public override int WarmUpRounds => depth;
 

@@ -31,6 +31,9 @@ internal closed class LearningMethod
     /// <summary>True if the model learns how frequent each class is, which <c>favorRare</c> then corrects.</summary>
     public virtual bool LearnsClassPriors => true;
 
+    /// <summary>True if many values of an update are zero, so that it is packed without them.</summary>
+    public virtual bool HasSparseUpdates => false;
+
     /// <summary>The number of first rounds in which the model's outputs cannot change. An early stop ignores their scores.</summary>
     public virtual int WarmUpRounds => 0;
 

@@ -168,7 +168,11 @@ public sealed record RoleContext
     internal IChannel? FindChannel(string tag) => Job.Graph.Channels.Any(channel => channel.Has(Worker.Role, tag)) ? ChannelOf(tag) : null;
 
     /// <summary>How updates are written on <paramref name="channel"/>.</summary>
-    public UpdateCodec UpCodecOf(IChannel channel) => Codecs.Of(SpecOf(channel).UpCodec);
+    public UpdateCodec UpCodecOf(IChannel channel)
+    {
+        var codec = Codecs.Of(SpecOf(channel).UpCodec);
+        return Job.Method.HasSparseUpdates ? codec.WithoutZeros() : codec;
+    }
 
     /// <summary>How models are written on <paramref name="channel"/>.</summary>
     public UpdateCodec DownCodecOf(IChannel channel) => Codecs.Of(SpecOf(channel).DownCodec);

@@ -33,7 +33,7 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
         {
             try
             {
-                rule.Aggregate(codec.IsExact ? new PlainRows(opened, layout.Length) : new MemoryRows([.. opened.Select(Decoded)]), mean);
+                rule.Aggregate(codec.IsPlain ? new PlainRows(opened, layout.Length) : new MemoryRows([.. opened.Select(Decoded)]), mean);
             }
             finally
             {

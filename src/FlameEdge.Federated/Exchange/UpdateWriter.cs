@@ -120,7 +120,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
 
     /// <summary>Encodes a change without storing it. Not for a codec that keeps an error.</summary>
     public ReadOnlySequence<byte> Encode(ParameterSet change) =>
-        codec.IsExact ? ModelWriter.Encode(codec, change) : Write(change, output => codec.Encode(change.Layout, change.Values, output));
+        codec.IsPlain ? ModelWriter.Encode(codec, change) : Write(change, output => codec.Encode(change.Layout, change.Values, output));
 
     /// <summary>Gives up the buffer of the last body. A part of it may still be in transfer.</summary>
     public void Abandon() => _output = null;

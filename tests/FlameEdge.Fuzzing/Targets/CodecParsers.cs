@@ -22,6 +22,8 @@ internal static class CodecParsers
             Of("bfloat16", "BFloat16Values", new(new BFloat16Values())),
             Of("int8", "Int8Values", new(new Int8Values(Block))),
             Of("sign", "SignValues", new(new SignValues(Block))),
+            Of("float32 without zeros", "ZeroWords", UpdateCodec.Plain.WithoutZeros()),
+            Of("int8 without zeros", "ZeroWords", new UpdateCodec(new Int8Values(Block)).WithoutZeros()),
             Of("top-k", "IndexList", new(new Float32Values(), Share)),
             Of("delta, top-k and int8", "IndexList", new(new Int8Values(Block), Share, isDelta: true)),
         ];
@@ -42,8 +44,10 @@ internal static class CodecParsers
     {
         var bytes = new ArrayBufferWriter<byte>();
         var layout = ParameterLayout.Of([("weight", [count], ParameterKind.Trainable)]);
-        codec.Encode(layout, [.. Enumerable.Range(0, count).Select(static index => MathF.Sin(index * index))], bytes);
+        codec.Encode(layout, [.. Enumerable.Range(0, count).Select(ValueAt)], bytes);
         return bytes.WrittenSpan.ToArray();
+
+        float ValueAt(int index) => codec.SkipsZeros && index % (3 * Block) > 2 ? 0 : MathF.Sin(index * index);
     }
 
     // The receiver has the model whose signature and length the payload states. Payloads arrive in pieces.

@@ -12,6 +12,9 @@ internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat form
 
     public int TileLength { get; } = LengthFor(format);
 
+    /// <summary>The pooled array that holds the body; null if the body is a part of the payload.</summary>
+    public byte[]? Rented { get; init; }
+
     /// <summary>The length of a tile, which is a whole number of blocks.</summary>
     public static int LengthFor(ValueFormat format) => Math.Max(format.Block, UsualLength / format.Block * format.Block);
 
@@ -25,6 +28,15 @@ internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat form
         return bytes.IsSingleSegment
             ? format.AddTo(bytes.FirstSpan, target, buffer)
             : ParameterMath.AddAndMeasure(Read(start, buffer[..target.Length]), target);
+    }
+
+    /// <summary>Returns <see cref="Rented"/> to its pool. Call it once, after the last read.</summary>
+    public void Release()
+    {
+        if (Rented is not null)
+        {
+            ArrayPool<byte>.Shared.Return(Rented);
+        }
     }
 
     public ReadOnlySpan<float> Read(int start, Span<float> buffer)

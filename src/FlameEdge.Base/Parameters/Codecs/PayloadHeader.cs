@@ -22,6 +22,9 @@ internal readonly record struct PayloadHeader(ushort Codec, ModelSignature Signa
     /// <summary>Set if the values must be added to a model that both sides hold.</summary>
     internal const ushort Delta = 0x0200;
 
+    /// <summary>Set if the values are packed without their zeros, as <see cref="ZeroWords"/> describes.</summary>
+    internal const ushort Packed = 0x0400;
+
     private const ushort Version = 1;
 
     private static ReadOnlySpan<byte> Magic => "FEPV"u8;

@@ -51,6 +51,12 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     /// <summary>True if decoding returns exactly the bits that were encoded.</summary>
     public bool IsExact => topShare is null && format is Float32Values && !isDelta;
 
+    /// <summary>True if a payload of all values is packed without its zeros whenever that makes it shorter. Both forms are read.</summary>
+    internal bool SkipsZeros { get; private init; }
+
+    /// <summary>True if a payload is its header and the float32 values as they are in memory.</summary>
+    internal bool IsPlain => IsExact && !SkipsZeros;
+
     internal ushort Number => (ushort)(format.Id | (topShare is null ? 0 : PayloadHeader.Sparse) | (isDelta ? PayloadHeader.Delta : 0));
 
     private int PieceLength => Math.Max(format.Block, LargestPiece / format.Block * format.Block);
@@ -68,6 +74,12 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     public void Encode(ParameterLayout layout, ReadOnlySpan<float> values, IBufferWriter<byte> output)
     {
         layout.RequireLength(values);
+        if (SkipsZeros)
+        {
+            EncodeWithoutZeros(layout, values, output);
+            return;
+        }
+
         if (topShare is null)
         {
             WritePrefix(layout, [], output);
@@ -194,6 +206,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
 
         TileDecoder.DecodeTiles(tiles, values, isAdded: false);
+        tiles.Release();
     }
 
     /// <summary>Adds one set of values to <paramref name="values"/>, each sum rounded once.</summary>
@@ -210,6 +223,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
 
         TileDecoder.DecodeTiles(tiles, values, isAdded: true);
+        tiles.Release();
     }
 
     /// <summary>Adds weight · values to a sum, directly from the payload. It adds all values or none.</summary>
@@ -230,12 +244,45 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
             TileDecoder.ReadAll(tiles);
         }
 
+        tiles.Release();
         return refusal;
     }
 
-    private void WritePrefix(ParameterLayout layout, ReadOnlySpan<int> indices, IBufferWriter<byte> output)
+    /// <summary>This codec with <see cref="SkipsZeros"/>. Top-k already sends only some values, and stays as it is.</summary>
+    internal UpdateCodec WithoutZeros() => topShare is null ? new(format, topShare: null, isDelta) { SkipsZeros = true } : this;
+
+    private void EncodeWithoutZeros(ParameterLayout layout, ReadOnlySpan<float> values, IBufferWriter<byte> output)
     {
-        new PayloadHeader(Number, layout.Signature, (ulong)layout.Length).Write(output);
+        var size = checked((int)format.BytesOf(values.Length));
+        var rented = ArrayPool<byte>.Shared.Rent(size);
+        var dense = rented.AsSpan(0, size);
+        format.Write(values, dense);
+        var packed = ZeroWords.PackedLength(dense);
+        WritePrefix(layout, [], output, isPacked: packed < size);
+        if (packed < size)
+        {
+            ZeroWords.Pack(dense, output.GetSpan(packed)[..packed]);
+            output.Advance(packed);
+        }
+        else
+        {
+            output.Write(dense);
+        }
+
+        ArrayPool<byte>.Shared.Return(rented);
+    }
+
+    private EncodedTiles Unpack(ReadOnlySequence<byte> packed, int count)
+    {
+        var size = checked((int)format.BytesOf(count));
+        var dense = ArrayPool<byte>.Shared.Rent(size);
+        ZeroWords.Unpack(packed, dense.AsSpan(0, size));
+        return new(new(dense, 0, size), format, count) { Rented = dense };
+    }
+
+    private void WritePrefix(ParameterLayout layout, ReadOnlySpan<int> indices, IBufferWriter<byte> output, bool isPacked = false)
+    {
+        new PayloadHeader((ushort)(Number | (isPacked ? PayloadHeader.Packed : 0)), layout.Signature, (ulong)layout.Length).Write(output);
         if (format.Block > 1)
         {
             WriteWord(format.Block);
@@ -307,10 +354,11 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         return bytes;
     }
 
-    private (int[]? Indices, EncodedTiles Tiles) Open(ReadOnlySequence<byte> input, ParameterLayout layout)
+    // Returns true if the values are packed.
+    private bool CheckHeader(PayloadHeader header, ParameterLayout layout)
     {
-        var header = PayloadHeader.Read(input);
-        if (header.Codec != Number)
+        var isPacked = SkipsZeros && header.Codec == (Number | PayloadHeader.Packed);
+        if (header.Codec != Number && !isPacked)
         {
             throw new PayloadException(
                 $"the payload is in codec 0x{header.Codec:x}, this channel's is {Name} (0x{Number:x}): start every worker from the same job"
@@ -329,10 +377,21 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
             throw new PayloadException($"the payload is for a model with {header.Count} values, but this model has {layout.Length}");
         }
 
+        return isPacked;
+    }
+
+    private (int[]? Indices, EncodedTiles Tiles) Open(ReadOnlySequence<byte> input, ParameterLayout layout)
+    {
+        var isPacked = CheckHeader(PayloadHeader.Read(input), layout);
         var rest = input.Slice(PayloadHeader.Bytes);
         if (format.Block > 1 && ReadWord() is var block && block != format.Block)
         {
             throw new PayloadException($"the payload's blocks have {block} values, but this channel uses {format.Block}");
+        }
+
+        if (isPacked)
+        {
+            return (null, Unpack(rest, layout.Length));
         }
 
         int[]? indices = null;

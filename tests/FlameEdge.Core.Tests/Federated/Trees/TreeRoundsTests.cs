@@ -66,6 +66,14 @@ public sealed class TreeRoundsTests
     }
 
     [Fact]
+    public async Task Updates_leave_out_the_ranges_without_rows()
+    {
+        var run = await Job(CornerJob.Star()).RunAsync(_clock);
+
+        Assert.All(run.Rounds, static round => Assert.InRange(round.UpdateBytes.After, 1, round.UpdateBytes.Before - 1));
+    }
+
+    [Fact]
     public async Task A_resumed_run_ends_with_the_bits_and_gains_of_an_undisturbed_one()
     {
         await using var state = new MemoryStateStore();
