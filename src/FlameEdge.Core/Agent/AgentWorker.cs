@@ -408,7 +408,6 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             LearnedAsync = LearnedAsync,
             Knows = known => SetReport(_report with { Known = known }),
             State = _state,
-            Repeats = started.Series is not null,
             Lasting = LastingOf(plan, data),
             Loops = _core.Setup.Loops.For(_job.Key, Id, data),
             LocalLog = (_, line) => LogLocally(Id.Value, line),

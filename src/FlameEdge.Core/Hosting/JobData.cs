@@ -26,11 +26,7 @@ internal sealed class JobData(JobSetup setup)
     private DataDescription? _stored;
 
     /// <summary>The model that a new run starts from.</summary>
-    public RunOrigin Origin { get; } =
-        new(setup.Plan.Job, setup.Engines, setup.Start)
-        {
-            SharesCounts = DataOpenness.MayBeOpen(setup.Plan) || DefaultScale.IsOffered(setup.Plan.Job),
-        };
+    public RunOrigin Origin { get; } = new(setup.Plan.Job, setup.Engines, setup.Start);
 
     /// <summary>The common description of the data; null if none is needed.</summary>
     public DataDescription? Description { get; private set; }
@@ -185,11 +181,6 @@ internal sealed class JobData(JobSetup setup)
         )
         {
             setup.Observer.Say(line);
-        }
-
-        if (!DataOpenness.MayBeOpen(setup.Plan))
-        {
-            return;
         }
 
         var reports = Reports.ToLookup(static report => report.From, StringComparer.Ordinal);

@@ -1,5 +1,4 @@
 using FlameEdge.Channels;
-using FlameEdge.Federated.Agreement;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -11,12 +10,9 @@ internal sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, A
 {
     private readonly NoticeQueue _queue = new(bulletin, job, agent);
 
-    /// <summary>
-    /// True if a worker's events are published: for the workers of a Canoe job, a coordinator, and workers that agree on a description of
-    /// their data.
-    /// </summary>
+    /// <summary>True if a worker's events are published: for workers with data, those of a Canoe job, and a coordinator.</summary>
     public static bool AreToldBy(JobPlan plan, WorkerPlan worker) =>
-        (worker.Dataset is not null && DataOpenness.MayBeOpen(plan))
+        worker.Dataset is not null
         || plan.Job.Graph.Roles.First(role => role.Name == worker.Role).Program
             is Programs.Site
                 or Programs.Directory

@@ -191,7 +191,6 @@ internal sealed class JobRunner(JobSetup setup)
                 {
                     Origin = _data.Origin,
                     LocalLog = setup.LocalLog,
-                    Repeats = setup.Repeats,
                 };
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }

@@ -85,9 +85,6 @@ internal sealed record JobSetup
     /// <summary>True to refuse a new classifier whose datasets have only one class, if this process reads them all.</summary>
     internal bool NeedsTwoClasses { get; init; }
 
-    /// <inheritdoc cref="Federated.Agreement.DataAgreement.Repeats"/>
-    internal bool Repeats { get; init; }
-
     /// <summary>Takes the lines that must stay on this machine; null if <see cref="Observer"/> publishes no lines.</summary>
     internal Action<WorkerId, string>? LocalLog { get; init; }
 

@@ -53,9 +53,6 @@ internal sealed partial class DataAgreement(
     /// <summary>Writes to the gateway's own log, which is not published; null outside an agent.</summary>
     public Action<WorkerId, string>? LocalLog { get; init; }
 
-    /// <summary>True for a run of a repeating job. The job's text for agents does not show that.</summary>
-    public bool Repeats { get; init; }
-
     /// <summary>The data reports that have arrived from the workers below.</summary>
     public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
 
@@ -69,9 +66,8 @@ internal sealed partial class DataAgreement(
     // With privacy or secure aggregation, agents send nothing about their data.
     private bool IsSecret => HeldScores.IsSecret(Job);
 
-    // Even a trainer with settled data must get the evaluation data's scale, or show which classes a repeating job learns.
-    private bool AlwaysAsks =>
-        _knowsScales && (IsSecret ? SecretScale.IsOfEvaluation(plan) : Repeats && Job.Training.Predicts == PredictionKind.Class);
+    // The predictor and the class weights need the reports, even if the job settles the data. A secret job may need a scale from above.
+    private bool AlwaysAsks => _knowsScales && (!IsSecret || SecretScale.IsOfEvaluation(plan));
 
     private Action<WorkerId, string>? SecretLog => IsSecret ? LocalLog : null;
 
@@ -88,7 +84,7 @@ internal sealed partial class DataAgreement(
             }
 
             (SecretLog ?? observer.Say)(worker.Id, DataLine.Of(report, Description));
-            if (SecretLog is null && DataOpenness.MayBeOpen(plan))
+            if (SecretLog is null)
             {
                 observer.Happened(worker.Id, DataEvent.Of(worker.Id, report.Report, Description));
             }
@@ -105,8 +101,10 @@ internal sealed partial class DataAgreement(
         if (!agrees || (upper ?? lower ?? equals) is null)
         {
             await DescribeAloneAsync(cancellationToken);
+            return;
         }
-        else if (equals is not null)
+
+        if (equals is not null)
         {
             await AgreeAmongEqualsAsync(equals, upper, cancellationToken);
         }
@@ -117,15 +115,16 @@ internal sealed partial class DataAgreement(
         else if (upper is null)
         {
             await MergeAsync(lower, cancellationToken);
-            if (Description is null && !DataOpenness.MayBeOpen(plan))
-            {
-                // The run began without reports, perhaps on another gateway.
-                await DescribeAloneAsync(cancellationToken);
-            }
         }
         else
         {
             await HandOnAsync(upper, lower, cancellationToken);
+        }
+
+        if (Description is null && !DataOpenness.MayBeOpen(plan))
+        {
+            // The run began without reports, perhaps on another gateway.
+            await DescribeAloneAsync(cancellationToken);
         }
     }
 
@@ -419,7 +418,11 @@ internal sealed partial class DataAgreement(
 
         if (answer is null or { Description.Length: 0 })
         {
-            LogAlone(logger, worker.Id.Value, Job.Training.PredictsNumbers ? "features are" : "classes and features are");
+            if (DataOpenness.MayBeOpen(plan))
+            {
+                LogAlone(logger, worker.Id.Value, Job.Training.PredictsNumbers ? "features are" : "classes and features are");
+            }
+
             return;
         }
 

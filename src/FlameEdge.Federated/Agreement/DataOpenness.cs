@@ -3,10 +3,8 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>
-/// Decides whether a job's workers must agree on classes, features or a scale before they train. If the job file settles these, no message
-/// is sent.
-/// </summary>
+/// <summary>Decides whether a worker can train without the common description of classes, features and scale.</summary>
+/// <remarks>Trainers report even if it can, except in a secret job, and in a stored run that began without reports.</remarks>
 internal static class DataOpenness
 {
     /// <summary>True if the job file alone does not settle the data, so that aggregators must be ready to answer reports.</summary>

@@ -26,13 +26,9 @@ internal sealed class RunOrigin(JobSpec job, IEnumerable<IEngine> engines, IStar
     /// <summary>True if the job starts from a model file that describes its rows, or only scores one that lists its classes.</summary>
     public bool HasFile => _file.Value is not null || _outputs.Value is not null;
 
-    /// <summary>False if the job's file settles the data. Its workers then send no counts, whether they share a process or not.</summary>
-    public bool SharesCounts { get; init; } = true;
-
     // Canoe sites treat all classes as equally likely, and an own loss may. A secret job's model shows no counts.
     private bool FavorsRare =>
         job is { FavorsRare: true, Model.Method.LearnsClassPriors: true }
-        && SharesCounts
         && job.Training.OwnLoss is null
         && !HeldScores.IsSecret(job)
         && !job.Graph.Roles.Any(static role => role.Program == Programs.Site);

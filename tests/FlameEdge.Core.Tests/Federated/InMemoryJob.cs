@@ -32,8 +32,6 @@ internal sealed class InMemoryJob(JobPlan plan)
 
     public IStartModel? Start { get; init; }
 
-    public bool Repeats { get; init; }
-
     public int Cores { get; init; } = 16;
 
     public bool IsSimulated { get; init; }
@@ -72,7 +70,6 @@ internal sealed class InMemoryJob(JobPlan plan)
             LocalLog = LocalLog,
             Replay = Replay,
             Start = Start,
-            Repeats = Repeats,
             IsSimulated = IsSimulated,
             Time = Time,
             ComputeLimit = Cores,

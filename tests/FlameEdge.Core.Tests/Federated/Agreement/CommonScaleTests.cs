@@ -221,7 +221,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     }
 
     // Each device's temperatures lie elsewhere, so a scale of its own would mean something else on each.
-    // These jobs name their features and classes. A trainer that offers no scale asks for no description, as older releases do.
+    // These jobs name their features and classes.
     [Theory]
     [InlineData("flat", Devices, false, "pooled")]
     [InlineData("tree", Devices, false, "pooled")]
@@ -366,7 +366,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [Theory]
     [InlineData(false, "broken")]
     [InlineData(true, "> 100")]
-    public async Task A_repeating_run_whose_job_settles_the_data_records_the_class_without_rows(bool hasBands, string lacking)
+    public async Task A_run_whose_job_settles_the_data_records_the_class_without_rows(bool hasBands, string lacking)
     {
         var plan = Changed(Plan(TestJobs.Flat(Devices, s_rounds, s_training)), dataset =>
             dataset with
@@ -388,10 +388,47 @@ public sealed class CommonScaleTests : TemporaryFiles
         );
         var state = new MemoryStateStore();
 
-        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state, repeats: true);
+        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state);
 
         var stored = await new DescriptionStore(state, plan.Top!.Id.Value).ReadAsync(TestContext.Current.CancellationToken);
         Assert.Equal([lacking], DescriptionStore.Parse(stored!).Unlearned);
+    }
+
+    [Theory]
+    [InlineData("flat")]
+    [InlineData("tree")]
+    public async Task A_job_that_fixes_classes_features_and_scale_gets_a_description(string topology)
+    {
+        var plan = Fixed(topology);
+        var state = new MemoryStateStore();
+
+        await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state);
+
+        var stored = await new DescriptionStore(state, plan.Top!.Id.Value).ReadAsync(TestContext.Current.CancellationToken);
+        var description = DescriptionStore.Parse(stored!);
+        Assert.Equal(["ok", "worn"], description.Classes);
+        Assert.Equal([3.0], Assert.Single(description.Features).Mean);
+    }
+
+    [Theory]
+    [InlineData("flat")]
+    [InlineData("tree")]
+    [InlineData("ring")]
+    public async Task A_fixed_run_that_began_without_reports_resumes_with_the_same_rows(string topology)
+    {
+        var plan = Fixed(topology);
+        var expected = await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset));
+        var state = await BegunAsync(plan);
+        var first = new JobPlan(plan.Job with { Rounds = s_rounds with { Count = 1 } }, plan.Workers);
+        await RunApartAsync(first, static worker => new OwnFile(worker.Dataset), state);
+        await state.CommitAsync(
+            [.. plan.Workers.Select(static worker => DescriptionStore.FirstStartOf(worker.Id.Value))],
+            TestContext.Current.CancellationToken
+        );
+
+        var resumed = await RunApartAsync(plan, static worker => new OwnFile(worker.Dataset), state);
+
+        Assert.Equal(expected.End!.Model.Values.ToArray(), resumed.End!.Model.Values.ToArray());
     }
 
     private static JobPlan Changed(JobPlan plan, Func<DatasetSpec, DatasetSpec> change) =>
@@ -410,6 +447,32 @@ public sealed class CommonScaleTests : TemporaryFiles
         );
         await state.CommitAsync([.. starts], TestContext.Current.CancellationToken);
         return state;
+    }
+
+    private JobPlan Fixed(string topology)
+    {
+        var plan =
+            topology == "flat" ? TestJobs.Flat(Devices, s_rounds, s_training)
+            : topology == "tree" ? TestJobs.Tree(Devices, 2, s_rounds, s_training)
+            : TestJobs.Ring(Devices, s_rounds, s_training);
+        var model = new ModelSpec
+        {
+            Kind = "softmax",
+            Input = [1],
+            Classes = 2,
+        };
+        return Changed(Plan(new(plan.Job with { Model = model }, plan.Workers)), static dataset =>
+            dataset with
+            {
+                Source = dataset.Source! with { Features = [new() { Column = "load" }], ClassNames = ["ok", "worn"] },
+                Standardize = new()
+                {
+                    Kind = "given",
+                    Mean = [3],
+                    Deviation = [2],
+                },
+            }
+        );
     }
 
     // The job names its features and classes, and no scale.
@@ -474,8 +537,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     private async Task<RecordingObserver> RunApartAsync(
         JobPlan plan,
         Func<WorkerPlan, IDescribedDatasets> datasetsOf,
-        IStateStore? state = null,
-        bool repeats = false
+        IStateStore? state = null
     )
     {
         var hub = new MemoryHub();
@@ -483,7 +545,6 @@ public sealed class CommonScaleTests : TemporaryFiles
             .Workers.Select(worker => new InMemoryJob(plan)
             {
                 Hub = hub,
-                Repeats = repeats,
                 Workers = [worker.Id],
                 Datasets = datasetsOf(worker),
                 State = state ?? new MemoryStateStore(),
