@@ -27,6 +27,6 @@ public sealed record CsvSpec
     /// <summary>The zone to which the times of a file to predict are converted; null to take them as written.</summary>
     internal TimeZoneInfo? Zone { get; init; }
 
-    /// <summary>True if <see cref="Header"/> came through the broker. It must not name a row, because column names are sent.</summary>
+    /// <summary>True if the dataset came through the broker. Column names are sent, so the values of a row must not become names.</summary>
     internal bool IsHeaderRemote { get; init; }
 }

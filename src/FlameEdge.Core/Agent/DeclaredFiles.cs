@@ -43,7 +43,7 @@ internal sealed class DeclaredFiles(IEnumerable<DatasetSpec> datasets)
     private SourceSpec Confine(SourceSpec source, PartSpec? part, DataFolder folder)
     {
         List<string> opened = [];
-        source = source with { Csv = source.Csv with { IsHeaderRemote = source.Csv.Header > 1 } };
+        source = source with { Csv = source.Csv with { IsHeaderRemote = true } };
         foreach (var path in source.Paths)
         {
             if (Array.Find(_all, declaration => declaration.Covers(path) && declaration.Excess(source, part) is null) is { } owner)

@@ -9,6 +9,9 @@ internal sealed class ColumnNames(IReadOnlyList<string> columns, bool composes =
 {
     private readonly HashSet<string> _exact = new(columns, StringComparer.Ordinal);
 
+    /// <summary>The columns that a job or a stored model knows by the number in the header. See <see cref="CsvForm.Renamed"/>.</summary>
+    public IReadOnlyDictionary<string, string>? Renamed { get; init; }
+
     private ILookup<string, string> Alike => field ??= columns.ToLookup(Form, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>True if the file has such a column.</summary>
@@ -26,7 +29,7 @@ internal sealed class ColumnNames(IReadOnlyList<string> columns, bool composes =
 
         var wanted = Form(name);
         string[] alike = [.. Alike[wanted]];
-        return alike is [var only] ? only : Array.Find(alike, column => Form(column) == wanted) ?? name;
+        return alike is [var only] ? only : Array.Find(alike, column => Form(column) == wanted) ?? Renamed?.GetValueOrDefault(name) ?? name;
     }
 
     private string Form(string name) => composes ? ComposedText.Of(name) : name;

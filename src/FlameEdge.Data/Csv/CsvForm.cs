@@ -32,6 +32,9 @@ internal sealed record CsvForm(
     /// <summary>The cells of a first line that looks like a row. It is a header only for a caller who asks for one of them.</summary>
     public IReadOnlyList<string> DoubtfulHeader { get; init; } = [];
 
+    /// <summary>The names by position, for the header's numbers that could be a row's values; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? Renamed { get; init; }
+
     /// <summary>True if a record may lack its last cells, because later rows have added columns.</summary>
     public bool MayLackCells { get; init; }
 

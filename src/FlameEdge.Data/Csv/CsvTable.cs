@@ -57,7 +57,7 @@ internal sealed partial class CsvTable
         _notes = [.. form.Notes];
         _missing = new MissingMarks(spec.Missing);
         Columns = Rules.ComposesNames ? Composed(form.Names) : form.Names;
-        _names = new(Columns, Rules.ComposesNames);
+        _names = new(Columns, Rules.ComposesNames) { Renamed = form.Renamed };
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
         var isAny = columns.Required is ["*"];
         string[] required = [.. columns.Required.Select(NameLike)];

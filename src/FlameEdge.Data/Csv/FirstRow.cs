@@ -10,6 +10,9 @@ internal static class FirstRow
     // So many numbers are often in order by chance.
     private const int FewNumbers = 3;
 
+    // Of rows with so many values of one range, one in 20,000 is in order.
+    private const int ManyNumbers = 8;
+
     private static readonly MissingMarks s_missing = new([]);
 
     /// <summary>True if the line has numbers, and has them in the same columns as the rows below it.</summary>
@@ -33,6 +36,20 @@ internal static class FirstRow
         return columns[true].Any()
             && columns[true].Count(static one => IsNear(one.Top, one.Below)) * 2 >= columns[true].Count()
             && (unlike is [] || (unlike is [var text] && !TimeStamps.IsTime(text.Below[0]) && AreMeasured([.. columns[true]])));
+    }
+
+    /// <summary>True if the numbers of a line that counts as the header could also be the values of a row.</summary>
+    public static bool MayHoldValues(CsvLayout layout) =>
+        !CountsColumns(layout.Top)
+        && !AreSeries([.. layout.Top.Where(CsvLayout.IsNumber).Select(static cell => NumberOf(cell).Value)])
+        && Columns(layout).Any(static one => CsvLayout.IsNumber(one.Top) && IsNear(one.Top, one.Below));
+
+    // Such names are years or wavelengths.
+    private static bool AreSeries(double[] values)
+    {
+        double[] steps = [.. values.Zip(values.Skip(1), static (value, next) => Math.Round(next - value, 9))];
+        return (Array.TrueForAll(steps, static step => step > 0) || Array.TrueForAll(steps, static step => step < 0))
+            && (values.Length >= ManyNumbers || (values.Length >= FewNumbers && steps.Distinct().Count() == 1));
     }
 
     // Such numbers show a row even if one text occurs in no other, as a rare class does. Names such as frequencies are in order.

@@ -52,7 +52,27 @@ internal static class FormFinder
                 ),
             _ => Made(path, layout, layout.Records[Math.Max(first, layout.Header)].Cells, Math.Max(first, layout.Header), spec),
         };
+        form = spec.IsHeaderRemote && form.HasHeader && FirstRow.MayHoldValues(layout) ? WithoutNumbers(form) : form;
         return isDoubtful ? form with { DoubtfulHeader = layout.Top } : form;
+    }
+
+    private static CsvForm WithoutNumbers(CsvForm form)
+    {
+        Dictionary<string, string> renamed = new(StringComparer.Ordinal);
+        var taken = form.Names.ToHashSet(StringComparer.OrdinalIgnoreCase);
+        foreach (var (at, name) in form.Names.Index().Where(static one => CsvLayout.IsNumber(one.Item)))
+        {
+            if (taken.Add($"column{at + 1}"))
+            {
+                renamed[name] = $"column{at + 1}";
+            }
+        }
+
+        return form with
+        {
+            Names = [.. form.Names.Select(name => renamed.GetValueOrDefault(name, name))],
+            Renamed = renamed,
+        };
     }
 
     private static CsvForm AtGivenHeader(string path, CsvLayout layout, int at, CsvSpec spec) =>

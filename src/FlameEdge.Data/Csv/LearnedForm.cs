@@ -28,6 +28,17 @@ internal static class LearnedForm
             }
         }
 
+        // A gateway has named the numbers of this header by their position.
+        var remote = stated with { IsHeaderRemote = true };
+        if (
+            TryForm(path, remote, [.. asked, model.Label ?? string.Empty]) is { Renamed: { } renamed } placed
+            && renamed.Values.Intersect(asked, StringComparer.Ordinal).Any()
+            && (stated.Header > 0 || CsvForm.IsNamedIn(placed.Names, [model.Label ?? string.Empty]))
+        )
+        {
+            tried.Add((remote, placed, asked.Count(new ColumnNames(placed.Names) { Renamed = renamed }.Has)));
+        }
+
         if (!tried.Exists(static one => one.Found > 0))
         {
             return (plain, CsvTable.FormOf(DataFolder.Everywhere, path, plain, asked));

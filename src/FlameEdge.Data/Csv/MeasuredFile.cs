@@ -136,8 +136,8 @@ internal sealed class MeasuredFile : IMeasuredRows
             Time = TimeColumns.For(description, path, form, ReadCells(() => json?.Open() ?? new(DataFolder.Everywhere, path, form))),
             Zone = given?.Zone,
         };
-        var present = new ColumnNames(form.Names);
         var learned = description.Window;
+        var present = new ColumnNames(form.Names) { Renamed = form.Renamed };
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
         var columns = MeasuredColumns.Of(description);

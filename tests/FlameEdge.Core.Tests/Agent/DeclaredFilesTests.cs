@@ -124,6 +124,16 @@ public sealed class DeclaredFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_job_that_takes_the_first_row_for_a_header_gets_none_of_its_numbers()
+    {
+        File.WriteAllLines(_data["bare.csv"], Enumerable.Range(3, 40).Select(static row => $"{row * 7 % 11}.25,{row * 5 % 13}.75,ok"));
+
+        var report = Survey(Access(Listed), Read(""" "label": "ok" """, "bare.csv"));
+
+        Assert.Equal(["column1", "column2"], report.Columns.Select(static feature => feature.Column));
+    }
+
+    [Fact]
     public void A_link_or_another_spelling_of_the_path_is_the_same_file()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems refuse all links.");
