@@ -92,6 +92,17 @@ default_figures() {
     "$root/${tool_dll%.dll}" "$builds/b2d5782f/${tool_dll%.dll}" "$@"
 }
 
+# ./test long floor-figures [SET…]
+# Prints the second table of docs/reports/defaults.md. It needs the same python3 as default-figures.
+floor_figures() {
+  require_data
+  require "${PYTHON:-python3}"
+  require mosquitto
+  build src/FlameEdge.Cli
+  build src/FlameEdge.Agent
+  "${PYTHON:-python3}" tests/tools/floor_figures.py "$shared/data" "$root/${tool_dll%.dll}" "$root/${agent_dll%.dll}" "$(random_port)" "$@"
+}
+
 # ./test long runtime-curves
 # The long form of RuntimeTests. Writes artifacts/reports/runtimes.md.
 runtime_curves() {

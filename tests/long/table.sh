@@ -74,6 +74,7 @@ detector-figures    live       measurement  Faults found and false alarms on rec
 engine-figures      learning   measurement  Speed and memory of both engines, side by side
 fast-rounds         lines      measurement  Rounds on a fast line, in turns with those of f62a8d4f
 fleet-figures       fleet      measurement  An idle agent, ten agents at once, and 500 under one controller
+floor-figures       learning   measurement  What the floor of five rows costs trees on the 13 tables of default-figures
 frozen-figures      learning   measurement  A new last layer on a frozen ResNet-18, beside 3bb77835 and PyTorch
 journal-figures     live       measurement  Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
 kernel-figures      learning   measurement  The parameter kernels, compared with the speed of the memory

@@ -18,6 +18,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
     private const string Table = "'path':'rows.csv','features':['x','spare',{'category':'maker'}]";
     private const string WithoutX = "'path':'rows.csv','features':['spare',{'category':'maker'},'wear']";
     private const string Trees = "'model':{'kind':'trees','trees':1,'depth':2},'rounds':{}";
+    private const string FarRows = "trees that learn from the marked rows";
     private const string Solved = "'model':{'kind':'onnx','path':'tiny.onnx','lastLayer':'solved'},'rounds':{}";
 
     // The other values of 'x' have a mean of 14. So one of 17 or more shows that the marked value is in a sum.
@@ -31,6 +32,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         ["bands"] = ($"{WithoutX},'label':{{'column':'x','bands':[15,100]}}", "", Completed),
         ["several classes"] = ($"{Table},'label':['leak','wear']", "'predict':'classes'", Completed),
         ["trees"] = ($"{Table},'label':'state'", Trees, Completed),
+        [FarRows] = ("'path':'rows.csv','features':['x','y'],'label':'wear'", Trees, Completed),
         ["numbers"] = ($"{WithoutX},'label':'y'", "'predict':'number'", Completed),
         ["forecast"] = ($"{WithoutX},'label':'y','ahead':'1h','time':'at'", "'predict':'number'", Completed),
         ["windows"] = ("'path':'rows.csv','features':['x'],'label':'state','window':{'samples':2}", "", Completed),
@@ -70,7 +72,9 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
 
     private static int s_jobs;
 
-    public static TheoryData<string> Kinds => [.. s_kinds.Keys];
+    private readonly ConcurrentQueue<byte[]> _packets = [];
+
+    public static TheoryData<string> Kinds => [.. s_kinds.Keys.Where(static kind => kind != FarRows)];
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -80,6 +84,29 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         var data = new PlantedData(1 + random.Below(4), random.NextBits());
 
         Assert.DoesNotContain(await MessagesAsync(kind, "edge-1", data, $"{20 * (1 + random.Below(3))}%"), Marked().IsMatch);
+    }
+
+    // The marked rows are alone in the highest range of 'x'.
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)]
+    public async Task No_sum_of_trees_rests_on_fewer_than_five_rows(int marked)
+    {
+        await MessagesAsync(FarRows, "edge-1", new(marked, Seeds.Derive(1, FarRows, marked)), "20%");
+
+        Assert.InRange(_packets.SelectMany(SentRanges.RowsIn).Min(), 5, 80);
+    }
+
+    // It also shows that the test above would find small ranges.
+    [Fact]
+    public async Task Without_a_floor_trees_send_a_single_row()
+    {
+        await File.WriteAllTextAsync(fleet.PathOf("no-floor.json"), """{ "leastRows": 1 }""", TestContext.Current.CancellationToken);
+        await using var agent = await fleet.JoinAsync("bare", "--set", $"policy={fleet.PathOf("no-floor.json")}");
+
+        await MessagesAsync(FarRows, "bare", new(1, 1), "0%");
+
+        Assert.Equal(1, _packets.SelectMany(SentRanges.RowsIn).Min());
     }
 
     [Fact]
@@ -178,10 +205,11 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
             text.Contains(name, StringComparison.Ordinal) && text.Contains(part, StringComparison.Ordinal);
     }
 
-    private static async Task ReadAsync(MqttSession reader, ConcurrentQueue<string> messages, CancellationToken cancellationToken)
+    private async Task ReadAsync(MqttSession reader, ConcurrentQueue<string> messages, CancellationToken cancellationToken)
     {
         await foreach (var message in reader.Own.WatchAsync(["flameedge/#"], cancellationToken))
         {
+            _packets.Enqueue(message.Payload.ToArray());
             messages.Enqueue($"{message.Topic} {Encoding.UTF8.GetString(message.Payload.Span)}");
         }
     }

@@ -2,6 +2,7 @@ using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Trees.Growing;
 
@@ -34,6 +35,9 @@ internal sealed class DeviceSums(TreeShape shape)
     // [outputs, leaves]: slope and curvature.
     private readonly Vector128<double>[] _leafSums = new Vector128<double>[shape.Outputs * shape.Leaves];
 
+    // The rows of each leaf. Only the floor needs them, and they are not sent.
+    private readonly int[] _leafRows = new int[shape.Leaves];
+
     // [strips, paired nodes, tables, pairs, lanes]. The nodes of the first levels are paired.
     private Memory<double> _pairSums;
     private int _pairedNodes;
@@ -50,6 +54,7 @@ internal sealed class DeviceSums(TreeShape shape)
         _pairSums.Span.Clear();
         _cellSums.Span.Clear();
         Array.Clear(_leafSums);
+        Array.Clear(_leafRows);
     }
 
     /// <summary>Adds the rows of a block to the sums of the tree that grows at a level. The level <c>Depth</c> means the leaves.</summary>
@@ -118,13 +123,22 @@ internal sealed class DeviceSums(TreeShape shape)
     }
 
     /// <summary>Writes the sums divided by <paramref name="rows"/>, in the layout <see cref="TreeShape.Sums"/>.</summary>
+    /// <remarks>No sum of a cell or leaf rests on fewer rows than <paramref name="floor"/>. The survey has its own rules.</remarks>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Write(int rows, Span<float> update)
+    public void Write(TreeModel model, int rows, RowFloor floor, Span<float> update)
     {
         for (var strip = 0; strip < RowStrips.CountFor(shape.Outputs); strip++)
         {
             var pairs = RowSlopes.Vectors(_pairSums.Span).Slice(strip * _pairedNodes * PairsOfNode, _pairedNodes * PairsOfNode);
             Fold(pairs, RowSlopes.Vectors(_cellSums.Span)[(strip * shape.Cells)..]);
+        }
+
+        for (var level = 0; floor.IsSet && level < shape.Depth; level++)
+        {
+            if (model.GrowingAt(level) is not null)
+            {
+                new SmallRanges(shape, RowSlopes.Vectors(_cellSums.Span), floor).Merge(level);
+            }
         }
 
         var places = new SumPlaces(shape);
@@ -141,8 +155,9 @@ internal sealed class DeviceSums(TreeShape shape)
 
         for (var i = 0; i < _leafSums.Length; i++)
         {
-            update[places.LeafSlopes(0) + i] = (float)(_leafSums[i][0] / rows);
-            update[places.LeafCurvatures(0) + i] = (float)(_leafSums[i][1] / rows);
+            var sums = floor.Withholds(_leafRows[i % shape.Leaves]) ? Vector128<double>.Zero : _leafSums[i];
+            update[places.LeafSlopes(0) + i] = (float)(sums[0] / rows);
+            update[places.LeafCurvatures(0) + i] = (float)(sums[1] / rows);
         }
     }
 
@@ -230,6 +245,11 @@ internal sealed class DeviceSums(TreeShape shape)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddToLeaves(ReadOnlySpan<byte> leaves, RowSlopes slopes)
     {
+        foreach (var leaf in leaves)
+        {
+            _leafRows[leaf]++;
+        }
+
         for (var output = 0; output < shape.Outputs; output += 2)
         {
             var hasNext = output + 1 < shape.Outputs;

@@ -100,7 +100,7 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
         var range = SurveyRange.Of(shape, Model.Grown);
         var survey = range.Count > 0 ? new DeviceSurvey(shape, training, Binned(datasets[0]), range, floor) : null;
         survey?.AddTo(_sums, Model, cancellationToken);
-        _sums.Write(Math.Max(count, 1), update);
+        _sums.Write(Model, Math.Max(count, 1), floor, update);
         survey?.Complete(update, Model, cancellationToken);
         return count == 0 ? new(0, 0, 0) : new(count, 1, loss / count);
     }
