@@ -170,8 +170,9 @@ public sealed record RoleContext
     /// <summary>How updates are written on <paramref name="channel"/>.</summary>
     public UpdateCodec UpCodecOf(IChannel channel)
     {
+        // Masks cover all values, so masked updates stay dense.
         var codec = Codecs.Of(SpecOf(channel).UpCodec);
-        return Job.Method.HasSparseUpdates ? codec.WithoutZeros() : codec;
+        return Job is { Method.HasSparseUpdates: true, SecureAggregation: null } ? codec.WithoutZeros() : codec;
     }
 
     /// <summary>How models are written on <paramref name="channel"/>.</summary>

@@ -86,27 +86,23 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         Assert.DoesNotContain(await MessagesAsync(kind, "edge-1", data, $"{20 * (1 + random.Below(3))}%"), Marked().IsMatch);
     }
 
-    // The marked rows are alone in the highest range of 'x'.
+    // The marked rows are alone in the highest range of 'x'. The floor of one row shows that the test finds them.
     [Theory]
-    [InlineData(1)]
-    [InlineData(4)]
-    public async Task No_sum_of_trees_rests_on_fewer_than_five_rows(int marked)
+    [InlineData(1, 5, 5, 80)]
+    [InlineData(4, 5, 5, 80)]
+    [InlineData(1, 1, 1, 1)]
+    public async Task No_sum_of_trees_rests_on_fewer_rows_than_the_floor(int marked, int floor, int least, int most)
     {
-        await MessagesAsync(FarRows, "edge-1", new(marked, Seeds.Derive(1, FarRows, marked)), "20%");
+        var name = $"trees-{marked}-{floor}";
+        var policy = fleet.PathOf($"{name}.json");
+        await File.WriteAllTextAsync(policy, $$"""{ "leastRows": {{floor}} }""", TestContext.Current.CancellationToken);
 
-        Assert.InRange(_packets.SelectMany(SentRanges.RowsIn).Min(), 5, 80);
-    }
+        // Updates within one agent do not pass the broker.
+        await using var first = await fleet.JoinAsync($"{name}-a", "--set", $"policy={policy}");
+        await using var second = await fleet.JoinAsync($"{name}-b", "--set", $"policy={policy}");
+        await MessagesAsync(FarRows, $"{name}-a {name}-b", new(marked, Seeds.Derive(1, FarRows, marked)), "0%");
 
-    // It also shows that the test above would find small ranges.
-    [Fact]
-    public async Task Without_a_floor_trees_send_a_single_row()
-    {
-        await File.WriteAllTextAsync(fleet.PathOf("no-floor.json"), """{ "leastRows": 1 }""", TestContext.Current.CancellationToken);
-        await using var agent = await fleet.JoinAsync("bare", "--set", $"policy={fleet.PathOf("no-floor.json")}");
-
-        await MessagesAsync(FarRows, "bare", new(1, 1), "0%");
-
-        Assert.Equal(1, _packets.SelectMany(SentRanges.RowsIn).Min());
+        Assert.InRange(_packets.SelectMany(SentRanges.RowsIn).Min(), least, most);
     }
 
     [Fact]
@@ -164,7 +160,7 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
         return all;
     }
 
-    private static string JobOf(string name, string kind, string agent, string holdOut)
+    private static string JobOf(string name, string kind, string agents, string holdOut)
     {
         var job = With(
             $"'job':'{name}','model':{{'kind':'softmax'}},'rounds':{{'count':2}},"
@@ -172,10 +168,10 @@ public sealed partial class PlantedRowsTests(TestFleet fleet) : IClassFixture<Te
                 + "'channels':[{'name':'param','pair':['trainer','aggregator']}]}",
             s_kinds[kind].Job
         );
-        job["datasets"] = new JsonArray(DatasetOf("a"), DatasetOf("b"));
+        job["datasets"] = new JsonArray(DatasetOf("a", agents.Split(' ')[0]), DatasetOf("b", agents.Split(' ')[^1]));
         return job.ToJsonString();
 
-        JsonObject DatasetOf(string dataset) =>
+        JsonObject DatasetOf(string dataset, string agent) =>
             With($"'name':'{dataset}','agents':'{agent}','standardize':'pooled','holdOut':'{holdOut}'", s_kinds[kind].Dataset);
     }
 

@@ -24,6 +24,11 @@ internal static partial class SentRanges
 
         var body = new ReadOnlySequence<byte>(packet.AsMemory(start));
         var places = new SumPlaces(s_shape);
+        if (PayloadHeader.Read(body).Count != (ulong)places.Length)
+        {
+            return [];
+        }
+
         var sums = new float[places.Length];
         UpdateCodec.Plain.WithoutZeros().Decode(body, ParameterLayout.Opaque(PayloadHeader.Read(body).Signature, sums.Length), sums);
         var rows = int.Parse(samples.Groups["rows"].ValueSpan, CultureInfo.InvariantCulture);
