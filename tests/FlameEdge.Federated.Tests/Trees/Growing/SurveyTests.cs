@@ -138,7 +138,7 @@ public sealed class SurveyTests
     }
 
     [Fact]
-    public void The_floor_changes_no_survey_of_varying_columns_and_no_other_sum()
+    public void The_floor_changes_no_survey_of_varying_columns_and_leaves_the_rows_their_bins()
     {
         var varying = Rows(100, 1, HaveOneSign);
         float[] values = [.. varying.Features.ToArray().Select(static value => value > 2 ? value : 0)];
@@ -146,14 +146,16 @@ public sealed class SurveyTests
         using var run = new GrowingRun(10, 5, 1, sparse);
         var floored = new float[run.Shape.Sums.Length];
         var plain = new float[floored.Length];
-        var root = new SumPlaces(run.Shape).CellSlopes(0);
+        using var fresh = new GrowingRun(10, 5, 1, sparse);
+        var untouched = new float[floored.Length];
 
+        fresh.Trainer.Sum(sparse, untouched, Token);
         run.Trainer.Sum([sparse], floored, threads: 1, RowFloor.Usual, Token);
         run.Trainer.Sum(sparse, plain, Token);
 
         Assert.Equal(SurveyOf(default, varying), SurveyOf(RowFloor.Usual, varying));
         Assert.NotEqual(plain, floored);
-        Assert.Equal(plain[root..(root + TreeShape.CellsOfNode)], floored[root..(root + TreeShape.CellsOfNode)]);
+        Assert.Equal(untouched, plain);
     }
 
     [Fact]
