@@ -21,7 +21,7 @@ internal static class JobControlVerbs
             Watch("logs", "Write the events of a job, one a line, until it is over.", isLog: true),
             Ask("pause", "Stop the workers of a job for now. They keep their state.", "paused"),
             Ask("resume", "Continue a paused or failed job.", "running"),
-            Ask("stop", "Stop a job for good. The controller keeps the last checkpoint that reaches it.", "stopped"),
+            Ask("stop", "Stop a job for good. The controller fetches and keeps its last checkpoint.", "stopped"),
             Ask("delete", "Stop a job, and delete it with all its versions.", "deleted"),
             JobVersionVerbs.Revert(),
             JobVersionVerbs.Accept(),

@@ -114,7 +114,7 @@ public sealed record WorkReport
     /// <summary>The channels that it has joined, and on which it has seen none of its peers for 30 s. Missing if there are none.</summary>
     public IReadOnlyList<string>? Alone { get; init; }
 
-    /// <summary>The last checkpoint of a top aggregator that is done. The job completes when the controller has stored it.</summary>
+    /// <summary>The last checkpoint of a top aggregator that is done or paused. The job ends when the controller has stored it.</summary>
     public CheckpointNote? Checkpoint { get; init; }
 
     /// <summary>A live site's knowledge of each class, for at most 16 classes. Missing if it does not fit in the message.</summary>

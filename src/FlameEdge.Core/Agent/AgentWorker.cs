@@ -80,6 +80,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     /// <summary>Sends the worker's checkpoints to the controller; null if it has none to send.</summary>
     public CheckpointHandover? Handover => _handover;
 
+    private bool IsPaused => _order.Desired == DesiredWork.Pause;
+
     /// <summary>Applies a new order.</summary>
     public void Set(WorkOrder latest)
     {
@@ -119,7 +121,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 var changed = _pulse.Next;
                 if (_core.Start(_job.Key.Job, Id, () => _deaths.Refusal(_order) ?? _judge.Judge(_order)) is { } hold)
                 {
-                    SetReport(hold.Phase, hold.Reason);
+                    await ReportHoldAsync(hold);
                     await (hold.IsOfMemory ? _core.Memory.MakeRoomAgainAsync() : Task.CompletedTask);
                     await MakeRoomAsync(hold);
                     await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token, changed);
@@ -141,6 +143,36 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             // One worker's failure must not stop the rest of the agent.
             LogFailed(Id.Value, LocalTextOf(exception));
             SetReport(WorkPhase.Failed, ReasonOf(exception));
+        }
+    }
+
+    // A top worker reports "paused" together with its last checkpoint. The controller fetches that, however long it takes.
+    private async Task ReportHoldAsync(WorkHeld hold)
+    {
+        if (hold.Phase == WorkPhase.Paused && _report.Phase == WorkPhase.Paused)
+        {
+            return;
+        }
+
+        if (hold.Phase != WorkPhase.Paused)
+        {
+            _handover = null;
+            SetReport(hold.Phase, hold.Reason);
+        }
+        else if (_order.Plan is { } plan && plan.Find(Id) is { } own && plan.IsTop(own))
+        {
+            var handover = _handover ??= new(_state, Id, _job.OfferCheckpointAsync, _core.Setup.Time);
+            var last = await handover.LastAsync(_stopping.Token);
+            SetReport(_report with { Phase = WorkPhase.Paused, Reason = null, Checkpoint = last });
+        }
+        else if (_order is { Plan: null, IsRefused: false } order && await new Checkpoints(_state, Id).AnyAsync(_stopping.Token))
+        {
+            // Only the job's text tells whether the checkpoint is that of a top worker.
+            SetReport(WorkPhase.Starting, order.Trouble);
+        }
+        else
+        {
+            SetReport(WorkPhase.Paused, null);
         }
     }
 
@@ -199,6 +231,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         try
         {
             SetReport(WorkPhase.Starting, null);
+            _handover = null;
             backends = _core.Setup.OpenBackends();
             await TakeCheckpointAsync(started);
             var start = await StartOfAsync(started, plan);
@@ -245,7 +278,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         {
             NoteAlone(null);
             await _deaths.EndAsync();
-            _handover = _ended is { HasModel: true } ? _handover : null;
+            _handover = _ended is { HasModel: true } || (_ended is null && IsPaused) ? _handover : null;
             foreach (var backend in backends)
             {
                 await backend.DisposeAsync();
@@ -336,6 +369,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private async Task StopAsync(Task run, WorkHeld? hold, CancellationTokenSource stop)
     {
         await stop.CancelAsync();
+
+        // The controller would take a pause without a checkpoint to mean that there is none.
+        hold = hold?.Phase == WorkPhase.Paused && _handover is not null ? null : hold;
         if (await Task.WhenAny(run, Task.Delay(s_prompt, _core.Setup.Time, CancellationToken.None)) != run)
         {
             LogSlow(Id.Value, s_prompt.TotalSeconds);
@@ -358,7 +394,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            await watch.StopAsync(_core.Setup.Time);
+            await (IsPaused && !_stopping.IsCancellationRequested ? Task.CompletedTask : watch.StopAsync(_core.Setup.Time));
         }
         catch (QuorumMissingException exception)
         {
@@ -576,7 +612,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         _core.HasNewRounds = true;
     }
 
-    private void SetReport(WorkPhase phase, string? reason) => SetReport(_report with { Phase = phase, Reason = NoticeSize.Short(reason) });
+    private void SetReport(WorkPhase phase, string? reason) =>
+        SetReport(_report with { Phase = phase, Reason = NoticeSize.Short(reason), Checkpoint = null });
 
     private void SetReport(WorkReport latest)
     {

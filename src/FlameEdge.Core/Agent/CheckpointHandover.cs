@@ -134,6 +134,14 @@ internal sealed class CheckpointHandover(
         return _newest is { } last ? NoteOf(last) : null;
     }
 
+    /// <summary>Keeps the last checkpoint ready for the controller to fetch.</summary>
+    /// <returns>The checkpoint; null if the worker has stored none.</returns>
+    public async Task<CheckpointNote?> LastAsync(CancellationToken cancellationToken)
+    {
+        await TakeAsync(cancellationToken);
+        return _newest is { } last ? NoteOf(last) : null;
+    }
+
     private CheckpointNote NoteOf(TakenSnapshot snapshot) => new(worker.Value, snapshot.Hash, snapshot.Round, snapshot.Run);
 
     private void Commit()

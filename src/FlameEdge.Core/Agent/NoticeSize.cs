@@ -70,7 +70,7 @@ internal static class NoticeSize
             .Select(count => count.Key)
             .FirstOrDefault();
         var work = state
-            .Work.OrderBy(report => report.Phase == most)
+            .Work.OrderBy(report => report.Phase == most && report.Checkpoint is null)
             .Select(report => report with { Reason = Short(report.Reason) })
             .ToList();
         var all = state with { Work = work, Reason = Short(state.Reason) };

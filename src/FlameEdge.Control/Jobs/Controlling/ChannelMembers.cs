@@ -86,11 +86,11 @@ internal sealed class ChannelMembers(ControllerCore core, ControllerOptions opti
         }
     }
 
-    // A job that has just been stopped still hands over its last checkpoint.
+    // A stopped job still hands over its last checkpoint.
     private IEnumerable<string> WorkersOf(JobLife life, Moment now) =>
         life is { IsOver: true, IsCheckpointArriving: false }
         && (now.World - life.Record.OverSince >= options.StopGrace || life.Progress.Obstacle is not null)
-            ? []
+            ? life.LastCheckpoints.Senders(core.Fleet).Where(_ => life.Progress.Obstacle is null)
             : life.Record.Workers.Select(static worker => worker.Agent).OfType<string>().Concat(life.Tasks.Keepers(core.Fleet));
 
     private IEnumerable<string> ReadersOf(string job, Moment now, Effects effects)

@@ -198,7 +198,7 @@ internal sealed class ControllerCore
     public IReadOnlySet<string> Used() =>
         _jobs
             .Values.SelectMany(static life => life.Record.Content())
-            .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
+            .Concat(Requests.Awaited.Concat(Requests.Deferred).SelectMany(submission => submission.Wish.Files?.Values ?? []))
             .Concat(Roster.Configs.All.Select(static config => config.Hash))
             .ToHashSet(StringComparer.Ordinal);
 
@@ -352,6 +352,13 @@ internal sealed class ControllerCore
                 Requests.Delete(life.Record.Job);
                 effects.HasWaste = true;
             }
+        }
+
+        if (Requests.AcceptDeferred(now))
+        {
+            // The new run has its workers before its state is published.
+            ReviewJobs(now, effects);
+            return;
         }
 
         _trials.Step(_jobs.Values, now, effects);

@@ -38,8 +38,9 @@ internal sealed class JobLife
         Results = new(record, _places);
         _reports = new(record, _places, Results);
         Ending = new(record, _places, Results, _reports, _hold, options);
+        LastCheckpoints = new(this, options);
         Tasks = new(record, _places, Ending, _hold, options);
-        Progress = new(record, _places, Members, Ending, _hold, options);
+        Progress = new(record, _places, Members, Ending, LastCheckpoints, _hold, options);
     }
 
     public JobRecord Record { get; }
@@ -49,6 +50,8 @@ internal sealed class JobLife
     public ResultWorkers Results { get; }
 
     public JobEnding Ending { get; }
+
+    public LastCheckpoints LastCheckpoints { get; }
 
     public JobTasks Tasks { get; }
 
@@ -187,8 +190,13 @@ internal sealed class JobLife
             _retries.NoteMissing(Reading, now);
             ReadWorkerReports(fleet, now);
             Ending.Judge(now, effects, IsCheckpointArriving);
+            if (Record.Outcome == JobPhase.Stopped)
+            {
+                LastCheckpoints.Expect();
+            }
         }
 
+        LastCheckpoints.Step(fleet, now, effects);
         Progress.IsMakingModel = models.Step(this, now, effects);
         if (!IsOver && _hold.IsOn && Job is { } held)
         {

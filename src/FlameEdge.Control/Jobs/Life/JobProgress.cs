@@ -12,6 +12,7 @@ internal sealed class JobProgress(
     WorkerPlaces places,
     JobMembers members,
     JobEnding ending,
+    LastCheckpoints checkpoints,
     UpgradeHold hold,
     ControllerOptions options
 )
@@ -20,6 +21,7 @@ internal sealed class JobProgress(
         "the task is not confirmed, and the controller repeats it. If this lasts, check the gateway's log, its rights and any bridge";
 
     private string? _unconfirmed;
+    private string? _handover;
 
     /// <summary>Why the controller cannot serve the job; null if it can.</summary>
     public string? Obstacle { get; set; }
@@ -31,11 +33,12 @@ internal sealed class JobProgress(
     public IReadOnlyDictionary<string, int>? Gateways { get; set; }
 
     /// <summary>The stored reason, after the agents that have not confirmed their task.</summary>
-    /// <remarks>An agent stops quickly, so the last checkpoint of a stopped run may not have reached the controller.</remarks>
+    /// <remarks>The last checkpoint of a stopped run is missing while its agent is offline.</remarks>
     public string? Reason =>
         (_unconfirmed, record.Reason) switch
         {
             (null, { } reason) when record.Phase == JobPhase.Stopped => JobReasons.WithModelRound(reason, record),
+            (null, { } reason) when _handover is not null => $"{reason}; {_handover}",
             ({ } agents, { } reason) => $"{agents}; {reason}",
             _ => _unconfirmed ?? record.Reason,
         };
@@ -49,6 +52,7 @@ internal sealed class JobProgress(
         var before = record.Phase;
         record.Phase = PhaseNow(fleet, now, shortage is not null);
         _unconfirmed = record.Outcome is null || record.Phase == JobPhase.Stopping ? UnconfirmedTasks(fleet) : null;
+        _handover = record.Phase == JobPhase.Stopping ? AwaitedModel(checkpoints.Lacking(fleet)) : null;
         if (record.Outcome is null)
         {
             record.Reason = hold.Reason
@@ -59,7 +63,7 @@ internal sealed class JobProgress(
                     var (reading, warning) => reading.Fault
                         ?? Obstacle
                         ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
-                        ?? AwaitedModel()
+                        ?? AwaitedModel(ending.Awaited)
                         ?? WorkerReasons()
                         ?? warning
                         ?? RunNotes.Doubts(record, isCompleted: false).LastOrDefault(),
@@ -80,7 +84,7 @@ internal sealed class JobProgress(
     private JobPhase PhaseNow(FleetView fleet, Moment now, bool isShort) =>
         record switch
         {
-            { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) => JobPhase.Stopping,
+            { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) || checkpoints.AreAwaited(fleet, now) => JobPhase.Stopping,
             { Outcome: JobPhase.Completed, Phase: not JobPhase.Completed } when IsMakingModel => JobPhase.Running,
             { Outcome: { } outcome } => outcome,
             { Wish: DesiredState.Pause } => JobPhase.Paused,
@@ -96,8 +100,8 @@ internal sealed class JobProgress(
         return JobReasons.Sentences(late.Select(static agent => (agent.Name, Unconfirmed))) is { Length: > 0 } text ? text : null;
     }
 
-    private string? AwaitedModel() =>
-        ending.Awaited.Select(static one => $"waiting for the model of round {one.Note.Round} from {one.Agent}").FirstOrDefault();
+    private static string? AwaitedModel(IEnumerable<(string Agent, CheckpointNote Note)> awaited) =>
+        awaited.Select(static one => $"waiting for the model of round {one.Note.Round} from {one.Agent}").FirstOrDefault();
 
     private string? WorkerReasons()
     {

@@ -116,6 +116,9 @@ internal sealed class JobRecord
     /// <summary>True once a round had a quorum.</summary>
     public bool HasLearned { get; set; }
 
+    /// <summary>The top workers of a stopped run that have not handed over their last checkpoint yet; null for none.</summary>
+    public HashSet<string>? OwedCheckpoints { get; set; }
+
     /// <summary>The models that the job learns, with their versions. Those of the present run come first.</summary>
     public List<ResultRecord> Results { get; set; } = [];
 

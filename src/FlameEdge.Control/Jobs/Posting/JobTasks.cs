@@ -25,8 +25,10 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             return [];
         }
 
+        // Once a stopped run is quiet, only the workers stay that have a checkpoint to hand over. Their agents may be away for long.
+        var only = record.OwedCheckpoints is { } owed && ending.IsQuiet(fleet, now) ? owed : null;
         return record
-            .Workers.Where(worker => worker is { Agent: not null, Attempt: > 0 })
+            .Workers.Where(worker => worker is { Agent: not null, Attempt: > 0 } && only?.Contains(worker.Id) != false)
             .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
             .Concat(Keepers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
@@ -93,7 +95,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         {
             null => record.Wish == DesiredState.Pause || hold.Pauses ? DesiredWork.Pause : DesiredWork.Run,
             JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
-            JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
+            JobPhase.Stopped when record.OwedCheckpoints is not null || !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
             _ => null,
         };
 }

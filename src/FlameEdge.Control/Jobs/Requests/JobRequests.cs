@@ -21,17 +21,21 @@ internal sealed class JobRequests(
     private const int MaxEarlierGenerations = 3;
 
     private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Submission> _deferred = new(StringComparer.Ordinal);
     private int _generations;
 
     /// <summary>Submissions whose files have not arrived yet.</summary>
     public IEnumerable<Submission> Awaited => _awaited.Values;
+
+    /// <summary>Submissions that wait for the last checkpoint of the job's stopped run, because the next run would replace it.</summary>
+    public IEnumerable<Submission> Deferred => _deferred.Values;
 
     /// <summary>Handles a request that has been parsed and checked for its size.</summary>
     public void Take(string job, string from, DesiredJob request, Moment now)
     {
         var known = jobs.GetValueOrDefault(job);
         // An operator repeats its request until the answer comes, also while a large file is on its way.
-        if (request.Request is { } id && id == _awaited.GetValueOrDefault(job)?.Wish.Request)
+        if (request.Request is { } id && (_awaited.GetValueOrDefault(job) ?? _deferred.GetValueOrDefault(job))?.Wish.Request == id)
         {
             return;
         }
@@ -106,6 +110,15 @@ internal sealed class JobRequests(
         {
             Refuse(submission.Job, submission.Wish.Request, passingAt: null, fault);
         }
+    }
+
+    /// <summary>Accepts the deferred submissions that need not wait any longer. Returns true if there were any.</summary>
+    public bool AcceptDeferred(Moment now)
+    {
+        var waiting = Deferred.ToList();
+        _deferred.Clear();
+        waiting.ForEach(submission => Accept(submission, jobs.GetValueOrDefault(submission.Job), now));
+        return _deferred.Count < waiting.Count;
     }
 
     /// <summary>Starts a run of a job.</summary>
@@ -213,6 +226,13 @@ internal sealed class JobRequests(
             return;
         }
 
+        if (known?.LastCheckpoints.AreAwaited(core.Fleet, now) == true)
+        {
+            _deferred[job] = submission;
+            return;
+        }
+
+        _deferred.Remove(job);
         var next = new JobRecord
         {
             Job = job,
@@ -257,6 +277,7 @@ internal sealed class JobRequests(
 
     private void Turn(JobLife life, DesiredState state, DesiredJob request, Moment now)
     {
+        _deferred.Remove(life.Record.Job);
         life.Record.Wish = life.Record.Wish is DesiredState.Delete ? DesiredState.Delete : state;
         Answer(life.Record, request, now);
     }

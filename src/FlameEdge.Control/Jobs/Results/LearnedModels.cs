@@ -14,10 +14,7 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
     public bool Step(JobLife life, Moment now, Effects effects)
     {
         var record = life.Record;
-        if (
-            VersionChanges.AreDue(life)
-            && (record.Outcome == JobPhase.Completed || (!life.IsCheckpointArriving && life.Ending.IsQuiet(fleet, now)))
-        )
+        if (VersionChanges.AreDue(life) && (record.Outcome == JobPhase.Completed || HasCheckpoints(life, now)))
         {
             VersionChanges.Add(life, now.World);
         }
@@ -79,6 +76,9 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
             record.Coverage = score.Coverage;
         }
     }
+
+    private bool HasCheckpoints(JobLife life, Moment now) =>
+        !life.IsCheckpointArriving && life.Ending.IsQuiet(fleet, now) && !life.LastCheckpoints.AreAwaited(fleet, now);
 
     // The newest comes first, so that a monitor does not begin with an older one.
     private bool Order(JobRecord record, ResultRecord result, Effects effects)
