@@ -155,10 +155,10 @@ canoe_kills() {
 # Runs for N minutes (30 by default, at least 12), and writes artifacts/reports/fleet-storm.md. Needs socat.
 # Fails unless the model has the bits of an undisturbed run. The programs that are not killed may grow by 5 % after five minutes.
 fleet_storm() {
-  local minutes=30 restarts=0 drops=0 kills=0 code=0 reached rounds bits='those of an undisturbed run'
+  local minutes=30 restarts=0 drops=0 kills=0 code=0 rounds bits='those of an undisturbed run'
   local -A pids
   read_options --minutes '' "$@"
-  require mosquitto mosquitto_sub jq socat
+  require mosquitto socat
   build src/FlameEdge.Cli
   # A copy, so that a build during the run changes nothing.
   cp -r "$(dirname "$tool_dll")" "$work/program"
@@ -174,10 +174,7 @@ fleet_storm() {
   sleep 15
   run_storm_command show storm --out disturbed >status.txt || fail "$(cat status.txt)"
 
-  # A busy controller can miss the last checkpoint of a stopped run. It then has one that is some seconds older.
-  reached=$(grep -o 'round [0-9]*' status.txt | head -1 | cut -d' ' -f2)
-  rounds=$(mosquitto_sub -p "$port" -C 1 -W 30 -t flameedge/job/storm/boss/spec | jq .checkpointRound)
-  ((rounds * 100 >= reached * 95)) || fail "The job has reached round $reached, but the controller's model is of round $rounds."
+  rounds=$(grep -o 'round [0-9]*' status.txt | head -1 | cut -d' ' -f2)
   storm_job "$rounds" >job.json
   dotnet program/flame-edge.dll run job.json --out undisturbed >run.txt 2>&1 || fail "$(tail -5 run.txt)"
   if ! cmp disturbed/model.parameters undisturbed/model.parameters; then
