@@ -26,7 +26,7 @@ public enum VersionState
     [JsonStringEnumMemberName("withdrawn")]
     Withdrawn,
 
-    /// <summary>Its run was stopped or has failed. It can be fetched until a later run has a model.</summary>
+    /// <summary>Its run was stopped or has failed. A repeating job goes on from a stopped run, unless a version is newer.</summary>
     [JsonStringEnumMemberName("unfinished")]
     Unfinished,
 }

@@ -54,28 +54,41 @@ internal static class NextRun
         next.VersionLists = former.VersionLists;
         next.IsUsedLive = former.IsUsedLive;
         next.FollowedUntil = former.FollowedUntil;
-        if (LearnsAgain(next))
-        {
-            ChooseStart(next);
-        }
-
         foreach (var result in next.Results)
         {
-            if (next.Start is null && result.Unfinished(former) is { } last)
-            {
-                var kept = new StoredVersion
-                {
-                    State = VersionState.Unfinished,
-                    Serial = former.Serial,
-                    Time = former.OverSince,
-                    Score = result.Run.Score,
-                    Source = VersionSource.Of(former, last.Hash),
-                    IsMade = true,
-                };
-                result.Versions = [kept, .. result.Versions.Where(static version => version.State != VersionState.Unfinished)];
-            }
-
+            UnfinishedModels.Keep(former, result);
             result.Run = new();
+        }
+
+        ChooseStart(next);
+    }
+
+    /// <summary>Chooses the model that a repeating job goes on from: that of a stopped run, unless a version is newer.</summary>
+    public static void ChooseStart(JobRecord record)
+    {
+        if (!LearnsAgain(record))
+        {
+            return;
+        }
+
+        record.Start = null;
+        record.StartNote = null;
+        var stopped = UnfinishedModels.Stopped(record).Select(static run => run.ToList()).ToList();
+        var serial = record.Results.Max(static result => result.Newest?.Serial);
+        var results = record.Results.FindAll(result => result.Newest?.Serial == serial);
+        if (stopped.Find(run => ObstacleOf(record, run[0], run.Count) is null) is [var fitting])
+        {
+            StartFrom(record, fitting, results: 1, $"this run started from {fitting.NameIn(record.Job)}, the model of a stopped run");
+        }
+        else if (results is [{ Newest: { } newest } first, ..])
+        {
+            var version = first.Current ?? newest;
+            var note = $"this run started from {version.NameIn(record.Job)}, because {newest.NameIn(record.Job)} was still on trial";
+            StartFrom(record, version, results.Count, version == newest ? null : note);
+        }
+        else if (stopped is [var last, ..])
+        {
+            StartFrom(record, last[0], last.Count, note: null);
         }
     }
 
@@ -107,33 +120,25 @@ internal static class NextRun
         return ContentExchange.HashOf(Encoding.UTF8.GetBytes($"{Sorted(job?["model"])} {file} {job?["seed"]}"))[..16];
     }
 
-    private static void ChooseStart(JobRecord record)
+    private static void StartFrom(JobRecord record, StoredVersion version, int results, string? note)
     {
-        var serial = record.Results.Max(static result => result.Newest?.Serial);
-        var results = record.Results.FindAll(result => result.Newest?.Serial == serial);
-        if (results is not [{ Newest: { } newest } first, ..])
-        {
-            return;
-        }
-
-        var version = first.Current ?? newest;
-        var name = version.NameIn(record.Job);
-        var obstacle =
-            results.Count > 1 ? "each group of the last run has its own model"
-            : version.Source is null ? $"the controller has only the predictor of {name}"
-            : version.Source.Origin != OriginOf(record) ? $"its model or seed is not that of {name}"
-            : null;
+        var obstacle = ObstacleOf(record, version, results);
         if (obstacle is null && version.Source is { IsGiven: false } source)
         {
-            record.Start = new(source.Checkpoint, name, version.Score);
+            record.Start = new(source.Checkpoint, version.NameIn(record.Job), version.Score);
         }
 
         record.StartNote =
             obstacle is not null ? $"this run began anew, because {obstacle}"
             : JobText.KindOfModel(record.Text) == ModelSpec.TreesKind ? "each run grows new trees"
-            : version != newest ? $"this run started from {name}, because {newest.NameIn(record.Job)} was still on trial"
-            : null;
+            : note;
     }
+
+    private static string? ObstacleOf(JobRecord record, StoredVersion version, int results) =>
+        results > 1 ? "each group of the last run has its own model"
+        : version.Source is null ? $"the controller has only the predictor of {version.NameIn(record.Job)}"
+        : version.Source.Origin != OriginOf(record) ? $"its model or seed is not that of {version.NameIn(record.Job)}"
+        : null;
 
     // The order of keys and the quotes around a value make no other model.
     private static string Sorted(JsonNode? node) =>

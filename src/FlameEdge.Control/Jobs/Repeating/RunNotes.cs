@@ -42,7 +42,10 @@ internal static class RunNotes
             yield break;
         }
 
-        if (result.Versions.Exists(version => version.State == VersionState.Withdrawn && version.Source?.Checkpoint == start.Checkpoint))
+        if (
+            result.Run.HasWithdrawnStart
+            || result.Versions.Exists(version => version.State == VersionState.Withdrawn && version.Source?.Checkpoint == start.Checkpoint)
+        )
         {
             yield return $"this run started from {start.Name}, which was withdrawn{advice}";
         }

@@ -70,7 +70,7 @@ internal static class VersionRequests
     {
         foreach (var (result, version) in found)
         {
-            VersionChanges.Withdraw(result, version, VersionChanges.TakenBack);
+            VersionChanges.Withdraw(record, result, version, VersionChanges.TakenBack);
         }
 
         if (found.Exists(one => one.Version.Serial == record.Serial))

@@ -49,7 +49,7 @@ internal static class FormerWithdrawals
             isListed |= version is not null;
             if (version is { IsUsable: true, IsRestored: false })
             {
-                VersionChanges.Withdraw(result, version, "it was withdrawn after this controller's state was stored");
+                VersionChanges.Withdraw(record, result, version, "it was withdrawn after this controller's state was stored");
                 RunNotes.NoteRevert(record);
             }
         }

@@ -22,10 +22,7 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
         var isMaking = false;
         foreach (var result in record.Results)
         {
-            if (result.Run.Versioned is not null || result.Unfinished(record) is not null)
-            {
-                effects.HasWaste |= result.Versions.RemoveAll(static version => version.State == VersionState.Unfinished) > 0;
-            }
+            effects.HasWaste |= UnfinishedModels.RemoveReplaced(record, result);
 
             // A new version may turn out to be a known one, which then displaces none.
             if (Order(record, result, effects) && CanMake)

@@ -21,6 +21,10 @@ internal sealed class ResultProgress
     /// <summary>True if an operator has gone back from this run, so that tools fetch a version in place of its checkpoint.</summary>
     public bool IsPassedOver { get; set; }
 
+    /// <summary>True if an operator has withdrawn the model that this run started from, or one that this model went on from.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasWithdrawnStart { get; set; }
+
     public ModelScore? Score { get; set; }
 
     /// <summary>The round of the newest score, if that covers all trainers; else null.</summary>

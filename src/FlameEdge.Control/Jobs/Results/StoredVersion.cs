@@ -45,6 +45,10 @@ internal sealed class StoredVersion
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRestored { get; set; }
 
+    /// <summary>True for the model of a stopped run, unless that went on from a withdrawn one. The next run may start from it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayContinue { get; set; }
+
     /// <summary>True once its classes were compared with those of the version before it. Controllers up to 0.5.0 did not do that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsChecked { get; set; }
@@ -74,6 +78,7 @@ internal sealed class StoredVersion
     {
         State = state;
         Trial = null;
+        MayContinue = false;
         HasNoVote = false;
         Forgotten = null;
     }

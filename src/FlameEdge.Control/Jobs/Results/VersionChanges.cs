@@ -63,11 +63,12 @@ internal static class VersionChanges
     }
 
     /// <summary>Takes a version back, with the checkpoint of its run.</summary>
-    public static void Withdraw(ResultRecord result, StoredVersion version, string why)
+    public static void Withdraw(JobRecord record, ResultRecord result, StoredVersion version, string why)
     {
         var isNewest = result.Versions.Find(static one => one.State != VersionState.Unfinished) == version;
         result.Reject(version, VersionState.Withdrawn, isNewest ? why : null);
         result.Run.IsPassedOver |= version.Source is { } source && source.Checkpoint == result.Run.Versioned;
+        Withdrawals.Note(record, version.Serial);
     }
 
     /// <summary>Accepts a version that is on trial, whose trial has ended without a vote, or that has not learned a class.</summary>
@@ -116,6 +117,7 @@ internal static class VersionChanges
             else
             {
                 result.Reject(version, VersionState.Withdrawn, "it was withdrawn before");
+                Withdrawals.Note(record, version.Serial);
             }
         }
 
@@ -133,11 +135,11 @@ internal static class VersionChanges
     public static List<string>? Revert(JobLife life)
     {
         var record = life.Record;
-        var results = record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record));
-        var isUnfinished = results.Exists(result => EndsUnfinished(life, result));
+        var results = record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record) || HasOnlyUnfinished(life));
+        var unfinished = results.Max(result => UnfinishedEnd(life, result));
 
         // A group that has missed the last run keeps its version.
-        var inUse = results.FindAll(result => !isUnfinished && !result.IsReplacedIn(record) && HasOlder(record, result));
+        var inUse = results.FindAll(result => unfinished is null && !result.IsReplacedIn(record) && HasOlder(record, result));
         var serial = inUse.Max(static result => result.Newest?.Serial);
         var hasChanged = false;
         List<string> withdrawn = [];
@@ -150,12 +152,17 @@ internal static class VersionChanges
                 withdrawn.Add(newest.NameIn(record.Job));
             }
 
-            var hadUnfinished = result.Versions.RemoveAll(static version => version.State == VersionState.Unfinished) > 0;
-            if (isWithdrawn || hadUnfinished || (record.Outcome is not null && result.Unfinished(record) is not null))
+            var removed = result.Versions.RemoveAll(version => version.State == VersionState.Unfinished && !(version.Serial < unfinished));
+            if (isWithdrawn || removed > 0 || (record.Outcome is not null && result.Unfinished(record) is not null))
             {
                 result.Run.IsPassedOver = true;
                 hasChanged = true;
             }
+        }
+
+        if (hasChanged)
+        {
+            Withdrawals.Note(record, unfinished ?? serial ?? record.Serial);
         }
 
         return hasChanged ? withdrawn : null;
@@ -207,10 +214,17 @@ internal static class VersionChanges
         return true;
     }
 
+    // The serial number of the last run with a model, if that is unfinished.
     // The result of a former graph can have an unfinished run that is older than the version in use.
-    private static bool EndsUnfinished(JobLife life, ResultRecord result) =>
-        result.Find(VersionState.Unfinished)?.Serial >= life.Record.Results.Max(static one => one.Newest?.Serial)
-        || (life.Record.Outcome is not null && !LeavesVersions(life) && result.Unfinished(life.Record) is not null);
+    private static int? UnfinishedEnd(JobLife life, ResultRecord result) =>
+        life.Record.Outcome is not null && !LeavesVersions(life) && result.Unfinished(life.Record) is not null ? life.Record.Serial
+        : result.Find(VersionState.Unfinished)?.Serial is { } last && !(last < life.Record.Results.Max(static one => one.Newest?.Serial)) ? last
+        : null;
+
+    // The next run would start from a stopped one, so operators must be able to take it back without an earlier version.
+    private static bool HasOnlyUnfinished(JobLife life) =>
+        life.Record.Results.TrueForAll(static result => result.Newest is null)
+        && (life.Record.Outcome == JobPhase.Stopped || UnfinishedModels.Stopped(life.Record).Any());
 
     private static bool HasOlder(JobRecord record, ResultRecord result) =>
         result.Newest is { } newest

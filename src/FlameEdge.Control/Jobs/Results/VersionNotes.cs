@@ -122,7 +122,9 @@ internal static class VersionNotes
     }
 
     private static bool HasOnlyWithdrawn(JobRecord record) =>
-        record.Results is [{ Versions: [_, ..] versions }, ..] && versions.TrueForAll(static one => one.State == VersionState.Withdrawn);
+        record.Results is [var first, ..]
+        && (first.Versions is not [] || (record.Outcome is not null && first.Run.IsPassedOver))
+        && first.Versions.TrueForAll(static one => one.State == VersionState.Withdrawn);
 
     // "job revert" may have gone back to a former graph.
     private static int RankOf(JobRecord record, ResultRecord result) =>
