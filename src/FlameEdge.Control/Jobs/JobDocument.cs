@@ -39,6 +39,9 @@ internal sealed record JobDocument
     /// In a job that repeats, the name under which trainers keep copies of rows: 12 hexadecimal digits. It is the same in all runs.
     /// </summary>
     public string? Series { get; init; }
+
+    /// <summary>In a job that repeats, which of those copies this run learns. If it is missing, the run learns the newest ones.</summary>
+    public CopyRuns? Copies { get; init; }
 }
 
 /// <summary>A worker and the agent that runs it.</summary>

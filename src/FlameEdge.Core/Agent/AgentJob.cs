@@ -250,6 +250,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             Desired = task.Desired,
             Start = document.Start,
             Series = document.Series,
+            Copies = document.Copies,
             Plan = plan,
             Data = new DataAccess(_core.Setup.DataFolder, () => _core.Facts, files, document.OnBoard),
         };

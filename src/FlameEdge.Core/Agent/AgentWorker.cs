@@ -435,7 +435,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                     Floor = floor,
                     IsSite = ProgramOf(plan) == Programs.Site,
                     Copies = (started.Series, plan.Find(Id)?.Dataset) is ({ } series, { } dataset)
-                        ? new(_core.Setup.State, new(_job.Key.Job, series), dataset)
+                        ? new(_core.Setup.State, new(_job.Key.Job, series), dataset, started.Copies)
                         : null,
                 }
                 : null,

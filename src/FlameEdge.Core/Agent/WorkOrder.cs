@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent;
@@ -15,8 +16,11 @@ internal sealed record WorkOrder
     /// <summary>SHA-256 of the model that the job starts from; null for one from its seed.</summary>
     public string? Start { get; init; }
 
-    /// <inheritdoc cref="Control.Jobs.JobDocument.Series"/>
+    /// <inheritdoc cref="JobDocument.Series"/>
     public string? Series { get; init; }
+
+    /// <inheritdoc cref="JobDocument.Copies"/>
+    public CopyRuns? Copies { get; init; }
 
     /// <summary>True for a stored run that learns fewer tensors of an ONNX file.</summary>
     public bool HasFormerTensors { get; init; }

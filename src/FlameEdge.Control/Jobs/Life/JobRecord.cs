@@ -152,6 +152,12 @@ internal sealed class JobRecord
     /// <summary>The name under which agents keep copies of the job's rows; null until a run repeats.</summary>
     public string? Series { get; set; }
 
+    /// <summary>The runs that operators have taken back, in order; null for none.</summary>
+    public List<RunRange>? WithdrawnRuns { get; set; }
+
+    /// <summary>Which copies of rows this run learns. It does not change once agents know the run. Null unless the run repeats.</summary>
+    public CopyRuns? Copies { get; set; }
+
     /// <summary>What operators should know about the start of this run.</summary>
     public string? StartNote { get; set; }
 

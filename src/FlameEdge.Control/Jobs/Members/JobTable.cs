@@ -73,6 +73,7 @@ internal static class JobTable
                 Files = record.Files,
                 Start = record.Start?.Checkpoint,
                 Series = NextRun.LearnsAgain(record) ? record.Series : null,
+                Copies = record.Copies,
                 OnBoard = OnBoard(record),
             },
             FleetJson.Default.JobDocument

@@ -49,6 +49,7 @@ internal static class NextRun
             : 1;
         next.Requests = former.Requests;
         next.Series = former.Series;
+        next.WithdrawnRuns = former.WithdrawnRuns;
         next.Dropped = former.Dropped;
         next.Results = former.Results;
         next.VersionLists = former.VersionLists;
@@ -96,11 +97,15 @@ internal static class NextRun
     public static bool LearnsAgain(JobRecord record) =>
         JobText.ValueOf(record.Text, "fleet", Repeat) is not null && !JobText.OnlyScores(record.Text);
 
-    /// <summary>Names the copies of rows at a job's first run that repeats. The name has the form of a generation, but is none.</summary>
-    public static void NameSeries(JobRecord record) =>
-        record.Series ??= LearnsAgain(record)
-            ? ContentExchange.HashOf(Encoding.UTF8.GetBytes(record.Generation))[..record.Generation.Length]
-            : null;
+    /// <summary>Names the copies of rows that a repeating run learns. The series has the form of a generation, but is none.</summary>
+    public static void NameCopies(JobRecord record)
+    {
+        if (LearnsAgain(record))
+        {
+            record.Series ??= ContentExchange.HashOf(Encoding.UTF8.GetBytes(record.Generation))[..record.Generation.Length];
+            record.Copies = new(record.Serial, record.WithdrawnRuns ?? []);
+        }
+    }
 
     /// <summary>A hash of what decides a job's first model: its section <c>model</c>, the file that this names, and the seed.</summary>
     public static string OriginOf(JobRecord record) => HashOfOrigin(record.Text, record.Files);

@@ -138,7 +138,7 @@ internal sealed class JobRequests(
             NextRun.Inherit(former, record);
         }
 
-        NextRun.NameSeries(record);
+        NextRun.NameCopies(record);
         core.Deleted.PassTo(record);
         ForgetForeign(record.Job);
         jobs[record.Job] = new JobLife(record, options);
