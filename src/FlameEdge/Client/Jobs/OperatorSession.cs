@@ -27,6 +27,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     // The wait for the operator's own message needs a limit, because a read-only operator never receives it.
     private static readonly TimeSpan s_longestEcho = TimeSpan.FromSeconds(2);
 
+    // A controller defers a submission while it fetches the last checkpoint of the job's stopped run. It may also have died meanwhile.
+    private static readonly TimeSpan s_longestHandover = TimeSpan.FromMinutes(10);
+
     // The pause between two copies of a request. For a large request it doubles up to the second value.
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
@@ -167,10 +170,25 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             return answer?.Request == request || (notice.Json.IsEmpty && desired.State == "deleted");
         }
 
+        var start = Time.GetTimestamp();
+        bool IsDeferred() =>
+            desired.Text is not null && answer?.State == JobPhase.Stopping && Time.GetElapsedTime(start) < s_longestHandover;
+
         var question = BulletinTopic.OfJob(job, Self, BulletinKind.Desired);
-        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, upload, cancellationToken))
+        var answers = BulletinTopic.OfJob(job, Controller, BulletinKind.State);
+        if (await AskAsync(question, json, answers, IsAnswer, upload, IsDeferred, cancellationToken))
         {
             return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
+        }
+
+        if (desired.Text is not null && answer?.State == JobPhase.Stopping)
+        {
+            throw new JobFailedException(
+                $"job '{job}' is still stopping: {answer.Reason}. Check that controller '{Controller}' runs, and submit it again"
+            )
+            {
+                IsTimeout = true,
+            };
         }
 
         if (upload is { Traffic.Sent: > 0 } && session.IsConnected)
@@ -233,7 +251,17 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         var json = FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion);
         var answers = BulletinTopic.OfFleet(Controller, BulletinKind.Event);
         static bool IsListing(Bulletin notice) => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null;
-        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, upload: null, cancellationToken))
+        if (
+            await AskAsync(
+                BulletinTopic.OfFleet(Self, BulletinKind.Event),
+                json,
+                answers,
+                IsListing,
+                upload: null,
+                isDeferred: null,
+                cancellationToken
+            )
+        )
         {
             return;
         }
@@ -254,7 +282,15 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             return answer?.Agent == agent && answer.IsRetired == (isRetired ?? answer.IsRetired);
         }
 
-        return await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsAnswer, upload: null, cancellationToken)
+        return await AskAsync(
+            BulletinTopic.OfFleet(Self, BulletinKind.Event),
+            json,
+            answers,
+            IsAnswer,
+            upload: null,
+            isDeferred: null,
+            cancellationToken
+        )
             ? answer
             : null;
     }
@@ -293,6 +329,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         BulletinTopic answers,
         Func<Bulletin, bool> isAnswer,
         ContentExchange? upload,
+        Func<bool>? isDeferred,
         CancellationToken cancellationToken
     )
     {
@@ -300,7 +337,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         var isAnswered = false;
         using var deadline = new TransferDeadline(timeout, Time, () => upload?.Traffic.Sent ?? 0, cancellationToken)
         {
-            IsBusy = IsUploading,
+            IsBusy = () => IsUploading() || isDeferred?.Invoke() == true,
         };
         try
         {
