@@ -70,7 +70,7 @@ internal static class NoticeSize
             .Select(count => count.Key)
             .FirstOrDefault();
         var work = state
-            .Work.OrderBy(report => report.Phase == most && report.Checkpoint is null)
+            .Work.OrderBy(report => report.Phase == most)
             .Select(report => report with { Reason = Short(report.Reason) })
             .ToList();
         var all = state with { Work = work, Reason = Short(state.Reason) };
@@ -92,6 +92,8 @@ internal static class NoticeSize
             return shorter.Json;
         }
 
+        // The controller can infer the phase of a worker that is left out, but not its checkpoint.
+        bare = [.. bare.OrderBy(static report => report.Checkpoint is null)];
         var counted = all with { WorkCount = Count(work) };
         var refused = counted.Config?.Refused ?? [];
         return Cut(bare, reports => Write(counted with { Work = reports }))?.Json

@@ -93,7 +93,7 @@ internal sealed partial class RunWatch : IJobObserver, ISiteResults, IAsyncDispo
 
     public void JobEnded(WorkerId speaker, JobEnd end) => KeepsFailedModel = end.Rounds is [.., { NonFiniteRows: > 0 }];
 
-    /// <summary>Offers the last checkpoint of a worker that must wait or leave. The time is short, because a move or a shutdown waits.</summary>
+    /// <summary>Offers the last checkpoint of a worker that is held or leaves. The time is short, because a move waits for it.</summary>
     public async Task StopAsync(TimeProvider time)
     {
         await _handing.DisposeAsync();

@@ -158,6 +158,7 @@ public class JobLifeTests
         var first = fleet.Status().Generation;
         fleet.Wish("demo", """{"state":"stopped"}""");
         fleet.Review();
+        ReportAll(fleet, WorkPhase.Paused);
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         Assert.NotEqual(first, fleet.Status().Generation);

@@ -73,6 +73,23 @@ internal sealed class RepeatingJob
         Fleet.Review();
     }
 
+    /// <summary>An operator stops the present run, and its workers pause.</summary>
+    public void Stop(CheckpointNote? last = null)
+    {
+        Send("""{"state":"stopped"}""");
+        Pause(last);
+    }
+
+    /// <summary>The workers pause, and the aggregator names its last checkpoint.</summary>
+    public void Pause(CheckpointNote? last = null)
+    {
+        Fleet.Report("a", WorkPhase.Paused);
+        var state = Assert.IsType<AgentState>(Fleet.Core.Fleet.Find("a")?.State);
+        state = state with { Work = [.. state.Work.Select(work => work with { Checkpoint = work.Worker == last?.Worker ? last : null })] };
+        Fleet.Post("a", BulletinKind.State, FleetJson.Write(state, FleetJson.Default.AgentState));
+        Fleet.Review();
+    }
+
     /// <summary>The present run fails.</summary>
     public void Fail(string why) => End(null, $$"""{"state":"failed","reason":"{{why}}"}""");
 

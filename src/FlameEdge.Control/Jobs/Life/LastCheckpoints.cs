@@ -101,7 +101,9 @@ internal sealed class LastCheckpoints(JobLife life, ControllerOptions options)
         ReportOf(top, fleet)?.Phase is WorkPhase.Paused or WorkPhase.Done or WorkPhase.Failed or WorkPhase.Refused;
 
     private CheckpointNote? Named(WorkerRecord top, FleetView fleet) =>
-        ReportOf(top, fleet) is { Phase: WorkPhase.Paused or WorkPhase.Done, Checkpoint: { } last } && last.Worker == top.Id && last.IsValid()
+        ReportOf(top, fleet) is { Phase: WorkPhase.Paused or WorkPhase.Done, Checkpoint: { } last }
+        && last.Worker == top.Id
+        && last.IsValid()
             ? last
             : null;
 

@@ -153,9 +153,10 @@ internal static class VersionChanges
             }
 
             var removed = result.Versions.RemoveAll(version => version.State == VersionState.Unfinished && !(version.Serial < unfinished));
-            if (isWithdrawn || removed > 0 || (record.Outcome is not null && result.Unfinished(record) is not null))
+            if (isWithdrawn || removed > 0 || HasEndedUnfinished(record, result))
             {
-                result.Run.IsPassedOver = true;
+                // A run that is under way keeps its own model when an unfinished one goes.
+                result.Run.IsPassedOver |= isWithdrawn || record.Outcome is not null;
                 hasChanged = true;
             }
         }
@@ -217,9 +218,15 @@ internal static class VersionChanges
     // The serial number of the last run with a model, if that is unfinished.
     // The result of a former graph can have an unfinished run that is older than the version in use.
     private static int? UnfinishedEnd(JobLife life, ResultRecord result) =>
-        life.Record.Outcome is not null && !LeavesVersions(life) && result.Unfinished(life.Record) is not null ? life.Record.Serial
-        : result.Find(VersionState.Unfinished)?.Serial is { } last && !(last < life.Record.Results.Max(static one => one.Newest?.Serial)) ? last
+        !LeavesVersions(life) && HasEndedUnfinished(life.Record, result) ? life.Record.Serial
+        : result.Find(VersionState.Unfinished)?.Serial is { } last && !(last < life.Record.Results.Max(static one => one.Newest?.Serial))
+            ? last
         : null;
+
+    // The first model of a stopped run may still be on its way.
+    private static bool HasEndedUnfinished(JobRecord record, ResultRecord result) =>
+        (record.Outcome is not null && result.Unfinished(record) is not null)
+        || (record is { OwedCheckpoints: not null, HasLearned: true } && result.Run is { IsPassedOver: false, Versioned: null });
 
     // The next run would start from a stopped one, so operators must be able to take it back without an earlier version.
     private static bool HasOnlyUnfinished(JobLife life) =>

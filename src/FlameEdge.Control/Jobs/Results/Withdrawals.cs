@@ -31,7 +31,10 @@ internal static class Withdrawals
             NextRun.ChooseStart(record);
             NextRun.NameCopies(record);
         }
-        else if (record.Start is { } start && !versions.Exists(version => IsValid(version) && version.Source?.Checkpoint == start.Checkpoint))
+        else if (
+            record.Start is { } start
+            && !versions.Exists(version => IsValid(version) && version.Source?.Checkpoint == start.Checkpoint)
+        )
         {
             record.Results.ForEach(result => result.Run.HasWithdrawnStart |= serial < record.Serial);
         }

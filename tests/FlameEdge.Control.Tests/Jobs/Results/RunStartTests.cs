@@ -43,8 +43,8 @@ public sealed class RunStartTests
     {
         var job = new RepeatingJob("""{"repeat":"1d","deadline":"1h"}""");
         job.Learn(1);
-        job.Fleet.Pass(3600).Quiet("a");
-        job.Fleet.Review();
+        job.Fleet.Pass(3600);
+        job.Pause();
         Assert.Equal((JobPhase.Stopped, "1 Current"), (job.Status.State, job.Versions));
 
         job.Fleet.Pass(Day);

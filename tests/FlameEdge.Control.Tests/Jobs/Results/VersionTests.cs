@@ -81,7 +81,7 @@ public sealed class VersionTests
         Run(2);
         _job.Send(ScriptedFleet.Job());
         _job.Learn(3);
-        _job.Send("""{"state":"stopped"}""");
+        _job.Stop();
         if (isSubmittedAgain)
         {
             _job.Send(ScriptedFleet.Job());
@@ -103,7 +103,7 @@ public sealed class VersionTests
         Run(1);
         _job.Send(ScriptedFleet.Job());
         _job.Learn(2);
-        _job.Send("""{"state":"stopped"}""");
+        _job.Stop();
         if (isSubmittedAgain)
         {
             _job.Send(ScriptedFleet.Job());

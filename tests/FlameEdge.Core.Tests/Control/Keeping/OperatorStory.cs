@@ -20,6 +20,9 @@ internal sealed class OperatorStory(SimulatedFleet fleet, FleetFaults faults, Ve
 
     private bool IsOver => fleet.Status?.State is null or JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed;
 
+    private bool HasUnfinished =>
+        ledger.ListsUnfinished || (ledger.OffersCheckpoint && (IsOver || fleet.Status?.State == JobPhase.Stopping));
+
     public async Task RunAsync()
     {
         fleet.RoundTime = fleet.Tick;
@@ -146,7 +149,9 @@ internal sealed class OperatorStory(SimulatedFleet fleet, FleetFaults faults, Ve
         var expected = usable.FindAll(version =>
             version.Time == last && older.Exists(one => (one.Group ?? version.Group) == (version.Group ?? one.Group))
         );
-        if (ledger.ListsUnfinished || (ledger.OffersCheckpoint && (IsOver || fleet.Status?.State == JobPhase.Stopping)))
+
+        // Three stopped runs stay, beside the present one.
+        for (var run = 0; run < 4 && HasUnfinished; run++)
         {
             fleet.Ask("previous");
             Assert.False(usable.Exists(one => ledger.Withdrawn.Contains(one.Predictor)), $"More than the unfinished run goes: {ledger}");

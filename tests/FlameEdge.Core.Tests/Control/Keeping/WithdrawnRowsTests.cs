@@ -24,7 +24,8 @@ public sealed class WithdrawnRowsTests
         var files = new Dictionary<Device, MonthlyFile>();
         foreach (var device in fleet.Devices)
         {
-            var file = files[device] = new(Path.Combine(fleet.Folder, $"{device.Name}.csv"), () => fleet.Generations.Count);
+            var file = new MonthlyFile(Path.Combine(fleet.Folder, $"{device.Name}.csv"), () => fleet.Generations.Count);
+            files[device] = file;
             await File.WriteAllTextAsync(file.Path, Corners.Csv(device.Name, [0, 1, 2], after: 0), TestContext.Current.CancellationToken);
             await device.StopAsync();
             device.Adapt = setup => setup with { Datasets = file };
