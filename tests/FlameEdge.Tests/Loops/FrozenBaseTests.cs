@@ -117,6 +117,24 @@ public class FrozenBaseTests
         Assert.Equal(learned, string.Join(' ', model.Layout.Entries.Select(static entry => entry.Name)));
     }
 
+    [Fact]
+    public void The_spare_copy_of_a_new_head_is_sent_once_and_not_compared()
+    {
+        using var folder = new TemporaryFolder();
+        string[] names = ["net.base", "net.head.original_module.weight", "net.head.modules_to_save.default.weight"];
+        SparseWeights.Write(
+            folder["first"],
+            [.. names.Select(static name => new TensorEntry(name, TensorType.Float32, [1]))],
+            frozen: """["net.base", "net.head.original_module.weight"]"""
+        );
+
+        using var model = OwnModel.Open(new() { Kind = "own", Path = folder["first"] });
+
+        Assert.Equal(names[0], Assert.Single(model.Base.Hashes).Key);
+        Assert.Contains(model.Base.Others, entry => entry.Name == names[1]);
+        Assert.Equal(names[2], Assert.Single(model.Layout.Entries).Name);
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("[1]")]

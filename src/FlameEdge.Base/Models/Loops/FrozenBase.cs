@@ -7,6 +7,9 @@ namespace FlameEdge.Models.Loops;
 /// <remarks>Those that the job names under <c>freeze</c> do not belong to it: each site gets them once, with the job's file.</remarks>
 internal sealed class FrozenBase
 {
+    // The library peft keeps a frozen, unused copy of each layer that it trains whole. That of a new head is random at each site.
+    private const string SparePart = ".original_module.";
+
     private readonly TensorFile _file;
     private readonly Dictionary<string, string> _omitted;
     private readonly Lazy<Dictionary<string, string>> _hashes;
@@ -23,9 +26,11 @@ internal sealed class FrozenBase
 
         // A loop without any gradient changes its parameters by hand.
         var frozen = listed is null || entries.All(entry => !entry.Type.IsFloat || listed.Contains(entry.Name)) ? [] : listed;
+        Sent = sent.Concat(frozen.Where(static name => name.Contains(SparePart, StringComparison.Ordinal)))
+            .ToHashSet(StringComparer.Ordinal);
         Names = entries
             .Select(static entry => entry.Name)
-            .Where(name => frozen.Contains(name) && !sent.Contains(name))
+            .Where(name => frozen.Contains(name) && !Sent.Contains(name))
             .Concat(_omitted.Keys)
             .ToHashSet(StringComparer.Ordinal);
         Others = [.. entries.Where(entry => !Names.Contains(entry.Name))];
@@ -33,6 +38,9 @@ internal sealed class FrozenBase
     }
 
     public IReadOnlySet<string> Names { get; }
+
+    /// <summary>The frozen tensors that each site gets once, with the job's file.</summary>
+    public IReadOnlySet<string> Sent { get; }
 
     /// <summary>The file's tensors that do not belong to the base, with their places in the file.</summary>
     public IReadOnlyList<TensorEntry> Others { get; }

@@ -41,9 +41,8 @@ internal sealed class OwnModel : ITrainer, IModelExporter
         [
             .. _stored.Keys.Where(name => _stored[name].Type.IsFloat).OrderBy(KindOf).ThenBy(static name => name, StringComparer.Ordinal),
         ];
-        var named = FrozenTensors.Of(model, names);
-        Base = new(file, named);
-        var learned = names.Where(name => !named.Contains(name) && !Base.Names.Contains(name)).Select(name => _stored[name]).ToList();
+        Base = new(file, FrozenTensors.Of(model, names));
+        var learned = names.Where(name => !Base.Sent.Contains(name) && !Base.Names.Contains(name)).Select(name => _stored[name]).ToList();
         if (learned.Sum(static entry => (long)entry.Count) is not (> 0 and <= HeaderReader.MaxValues) and var count)
         {
             throw new ModelMismatchException(
