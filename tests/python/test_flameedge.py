@@ -218,6 +218,16 @@ class FrozenTests(WithFile):
                 model.weights[0].values += 2e-7 if turn.number < 3 else 1e-4
         self.assertEqual(turn.number, 3)
 
+    def test_one_changed_value_of_an_unfrozen_weight_is_found(self) -> None:
+        model = Layer(True, inner=(Layer(False), Layer(True)))
+        table = model.weights[0]
+        table.values, table.shape = np.ones(100_000, "f4"), (100_000,)
+        with one_site(), self.assertRaisesRegex(ValueError, "0.kernel has changed"):
+            for turn in flameedge.rounds(model, rows=1):
+                model.trainable_weights.append(table)
+                table.values[1] += turn.number - 1
+        self.assertEqual(turn.number, 2)
+
 
 class WithoutAgentTests(unittest.TestCase):
     def test_rounds_names_the_command_that_starts_a_script(self) -> None:

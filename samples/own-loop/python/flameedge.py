@@ -126,7 +126,7 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
         # These arrays are used again in each round, because new memory would take longer than the transfer.
         values: _Arrays = {}
         classes, has_first_weights = None, False
-        frozen: list[str] = []
+        frozen: dict[str, str] = {}
         while True:
             request, received = _receive(pipe, values)
             if request["do"] == "end":
@@ -143,9 +143,9 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
                     if classes is None and _classes(model) is not None:
                         print("classes_ is not compared with other sites: the first weights came without it. flameedge.save writes it")
                     _require_classes(model, classes, "the file of the first weights")
-                asked = request.get("frozen") or []
-                frozen = frozen or asked
-                _send(pipe, {}, {"numbers": {}, "hashes": _hashes(model, asked)})
+                hashes = _hashes(model, request.get("frozen") or [])
+                frozen = frozen or hashes
+                _send(pipe, {}, {"numbers": {}, "hashes": hashes})
                 continue
 
             values = received
@@ -157,10 +157,10 @@ def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | No
 
             # The answer is after minus before, both in the model's precision. Otherwise rounding would count as training.
             _copy_out(model, values)
-            samples = _samples(model, frozen)
+            samples = _samples(model, list(frozen))
             turn = Round(request)
             yield turn
-            changed = _first_changed(model, samples)
+            changed = _first_changed(model, samples) or _first_trained(model, frozen)
             _require_classes(model, classes, "the file of the first weights")
             _subtract_from(model, values)
             _send(pipe, values, {"changed": changed, **turn._answer()})
@@ -295,6 +295,13 @@ def _first_changed(model: Any, samples: _Arrays) -> str | None:
         if after.shape != before.shape or not np.allclose(after, before, rtol=0, atol=rounding, equal_nan=True):
             return name
     return None
+
+
+def _first_trained(model: Any, hashes: Mapping[str, str]) -> str | None:
+    """Compares all values of the tensors that the loop has unfrozen. A sample can miss the few rows that an embedding has learned."""
+    kinds = _frozen_and_buffers(model) if hashes else None
+    unfrozen = [name for name in hashes if kinds is not None and name not in kinds[0]]
+    return next((name for name, found in _hashes(model, unfrozen).items() if found != hashes[name]), None)
 
 
 def _classes(model: Any) -> str | None:
