@@ -51,6 +51,13 @@ public sealed class SampleRateTests : TemporaryFiles
         });
     }
 
+    // Times of 800 Hz that are rounded to milliseconds look like those of 1000 Hz with lost rows.
+    [Theory]
+    [InlineData(800, 1000, "800 to 1000")]
+    [InlineData(798, 802, "800")]
+    public void An_unclear_rate_is_named_as_a_range(double least, double most, string text) =>
+        Assert.Equal(text, new SampleRate(least, most).Text);
+
     [Fact]
     public void The_refusal_names_the_column_and_both_rates()
     {

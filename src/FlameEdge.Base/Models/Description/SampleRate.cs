@@ -20,8 +20,8 @@ internal sealed record SampleRate(double Least, double Most, bool HasUnit = true
     /// <summary>True if both rates are positive, finite and in order.</summary>
     internal bool IsValid => Least > 0 && Least <= Most && double.IsFinite(Most);
 
-    /// <summary>The rate in three or four digits, for messages.</summary>
-    internal string Text => Rounded((Least + Most) / 2).ToString("0.#########", CultureInfo.InvariantCulture);
+    /// <summary>The rate in three or four digits, for messages. A wide range is named whole, because its middle may be no rate.</summary>
+    internal string Text => Most > Least * (1 + (2 * Tolerance)) ? $"{TextOf(Least)} to {TextOf(Most)}" : TextOf((Least + Most) / 2);
 
     // The times 0, 1, 2 may only number the rows.
     private bool MayCountRows => this is { HasUnit: false, Least: 1, Most: 1 };
@@ -59,6 +59,8 @@ internal sealed record SampleRate(double Least, double Most, bool HasUnit = true
         Of(window) is [_, ..] learned && !learned.Any(Fits)
             ? string.Join(" or ", learned.Select(static rate => rate.Text).Distinct(StringComparer.Ordinal))
             : null;
+
+    private static string TextOf(double rate) => Rounded(rate).ToString("0.#########", CultureInfo.InvariantCulture);
 
     private bool Fits(SampleRate learned) =>
         (MayCountRows && learned.HasUnit)
