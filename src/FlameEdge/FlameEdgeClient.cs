@@ -54,6 +54,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <inheritdoc cref="ClientConnection.Fault"/>
     internal string? ConnectFault => _connection.Fault;
 
+    /// <inheritdoc cref="JobParcel.StartFiles"/>
+    internal StartFiles StartFiles { get; set; } = StartFiles.OfUser;
+
     private FlameEdgeClientOptions Options => _connection.Options;
 
     /// <summary>Submits a job to the controller. A job that is submitted twice runs once.</summary>
@@ -69,7 +72,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ArgumentException.ThrowIfNullOrEmpty(path);
         var parcel = await Task.Run(() => JobParcel.Read(path, withData), cancellationToken).ConfigureAwait(false);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        return await JobSubmission.SendAsync(session, parcel, cancellationToken).ConfigureAwait(false);
+        return await JobSubmission.SendAsync(session, parcel with { StartFiles = StartFiles }, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Pauses, resumes, stops or deletes a job, or rolls it back to its previous model.</summary>

@@ -26,6 +26,7 @@ internal sealed class LoopFleet : IAsyncDisposable
             ("FlameEdge:Mqtt:Transfer:MaximumAssemblyBytes", $"{largestMessage}")
         );
         Client = PatientClient.At($"mqtt://127.0.0.1:{port}", "operator");
+        Client.StartFiles = new(Fit.PathOf("notes"));
     }
 
     public LineFit Fit { get; } = new();

@@ -29,6 +29,9 @@ internal sealed record JobParcel(
     /// <summary>The frozen base that is not sent: its hashes as text, and its local file. Null if the job has none.</summary>
     public (string Hashes, string Path)? Base { get; private init; }
 
+    /// <summary>Where a submission notes the file of <see cref="Base"/>.</summary>
+    public StartFiles StartFiles { get; init; } = StartFiles.OfUser;
+
     /// <summary>Reads a job and packs it.</summary>
     /// <inheritdoc cref="Of"/>
     /// <exception cref="TopologyException">The job is invalid.</exception>

@@ -14,7 +14,7 @@ internal static class JobSubmission
     {
         if (parcel.Base is var (hashes, path))
         {
-            StartFiles.Remember(hashes, path);
+            parcel.StartFiles.Remember(hashes, path);
         }
 
         await using var backend = new MqttChannelBackend(session.Session);

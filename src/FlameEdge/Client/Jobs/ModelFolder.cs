@@ -99,7 +99,7 @@ internal static class ModelFolder
             {
                 DurableFile.Write(path, new ReadOnlySequence<byte>(content));
             }
-            else if (StartFiles.Write(path, content, top) is { } note)
+            else if (StartFiles.OfUser.Write(path, content, top) is { } note)
             {
                 lines.Add(note);
             }

@@ -13,17 +13,36 @@ namespace FlameEdge.Client.Jobs;
 
 /// <summary>Makes the result of an own loop whole. The fleet has only hashes of its frozen base, so that comes from a local file.</summary>
 /// <remarks>A submission notes the file's path in the user's folder. In the job, the path would change the job's identity.</remarks>
-internal static class StartFiles
+/// <param name="notes">The folder of these notes; null for none.</param>
+internal sealed class StartFiles(string? notes)
 {
+    /// <summary>So many notes stay, those of the latest submissions.</summary>
+    public const int MaxNotes = 100;
+
+    /// <summary>The notes of this user. A user of a service may have no home folder.</summary>
+    public static StartFiles OfUser { get; } =
+        new(
+            Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify)
+                is [_, ..] folder
+                ? Path.Combine(folder, "flame-edge", "start-files")
+                : null
+        );
+
     /// <summary>Notes which file has a base. Without a writable folder of the user, nothing is noted.</summary>
     /// <param name="hashes">The base, as the text under <see cref="OmittedTensors.Key"/>.</param>
-    public static void Remember(string hashes, string path)
+    public void Remember(string hashes, string path)
     {
         try
         {
             if (NoteOf(hashes) is { } note)
             {
-                Directory.CreateDirectory(Path.GetDirectoryName(note)!); // A note is always in a folder.
+                var folder = Directory.CreateDirectory(Path.GetDirectoryName(note)!); // A note is always in a folder.
+                var others = folder.GetFiles().Where(file => file.Name != Path.GetFileName(note));
+                foreach (var old in others.OrderByDescending(static file => file.LastWriteTimeUtc).Skip(MaxNotes - 1))
+                {
+                    DurableFile.TryDelete(old.FullName);
+                }
+
                 DurableFile.Write(note, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
             }
         }
@@ -36,7 +55,7 @@ internal static class StartFiles
     /// <summary>Writes fetched weights with their base, from the submitted file or from a copy in <paramref name="folder"/>.</summary>
     /// <returns>A note for the user if the file lacks the base; null if it is whole.</returns>
     /// <exception cref="StateException">The file cannot be written.</exception>
-    public static string? Write(string path, ReadOnlyMemory<byte> weights, string folder)
+    public string? Write(string path, ReadOnlyMemory<byte> weights, string folder)
     {
         var bytes = MemoryMarshal.TryGetArray(weights, out var array) ? array : new(weights.ToArray());
         using var fetched = new TensorFile(new MemoryStream(bytes.Array ?? [], bytes.Offset, bytes.Count, writable: false));
@@ -57,14 +76,10 @@ internal static class StartFiles
                 + $"copy them to {copy} and fetch again, or load the file into a network that has the base";
     }
 
-    // A user of a service may have no home folder.
-    private static string? NoteOf(string hashes) =>
-        Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify)
-            is [_, ..] folder
-            ? Path.Combine(folder, "flame-edge", "start-files", Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(hashes))))
-            : null;
+    private string? NoteOf(string hashes) =>
+        notes is null ? null : Path.Combine(notes, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(hashes))));
 
-    private static string? Remembered(string hashes)
+    private string? Remembered(string hashes)
     {
         try
         {
