@@ -8,10 +8,10 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated;
 
 /// <summary>Decides whether a job's model, updates and checkpoint each fit into one message.</summary>
-internal static class MessageSizes
+internal sealed class MessageSizes(JobSpec job, MessageRoute route)
 {
     // A checkpoint also holds the records of its rounds.
-    private const long LargestBytes = MessageLimits.BodyBytes - (16 << 20);
+    private const long ReserveBytes = 16 << 20;
     private const long Megabyte = 1_000_000;
 
     // An optimizer's vectors are counted on a model of this length. Its few other values then round to nothing.
@@ -20,21 +20,21 @@ internal static class MessageSizes
     /// <summary>Checks a job before its model is opened. It allocates nothing of the model's size.</summary>
     /// <param name="values">The number of values that the model learns.</param>
     /// <exception cref="ModelMismatchException">A message would be too large.</exception>
-    public static void Require(JobSpec job, long values)
+    public void Require(long values)
     {
         var probe = ParameterLayout.Of([("probe", [ProbeLength], ParameterKind.Trainable)]);
 
         // The state of a user's optimizer is known only where its code is.
         var step = job.Optimizer.Own is null ? new ServerStep(job with { Privacy = null, Robust = null }, probe) : null;
         var travel = values * ((step?.Travel ?? probe).Length / ProbeLength);
-        Require(job, travel, travel, values * ((step?.Kept ?? probe).Length / ProbeLength));
+        Require(travel, travel, values * ((step?.Kept ?? probe).Length / ProbeLength));
     }
 
     /// <summary>Checks the job of an aggregator that has opened its model.</summary>
-    /// <inheritdoc cref="Require(JobSpec, long)" path="/exception"/>
-    public static void Require(JobSpec job, ServerStep step) => Require(job, step.Travel.Length, step.Update.Length, step.Kept.Length);
+    /// <inheritdoc cref="Require(long)" path="/exception"/>
+    public void Require(ServerStep step) => Require(step.Travel.Length, step.Update.Length, step.Kept.Length);
 
-    private static void Require(JobSpec job, long travel, long update, long kept)
+    private void Require(long travel, long update, long kept)
     {
         var channels = job.Graph.Channels.Where(channel => !job.IsInMemory(channel) && CarriesModels(channel)).ToList();
         if (channels.Count == 0)
@@ -46,12 +46,16 @@ internal static class MessageSizes
         RequireFit("the model", sizeof(float) * travel, Smaller);
 
         // If the top aggregator sends changes, it also stores the copy that its workers hold.
-        var hasCopy = channels.Exists(channel => channel.DownCodec.IsDelta && IsOfTop(job, channel));
-        RequireFit(
-            $"a checkpoint with {job.Optimizer.Kind}{(hasCopy ? " and a delta codec" : "")}",
-            sizeof(float) * (kept + (hasCopy ? travel : 0)),
-            $"use fedavg{(hasCopy ? " and another codec" : "")}, {Smaller}"
-        );
+        var hasCopy = channels.Exists(channel => channel.DownCodec.IsDelta && IsOfTop(channel));
+        if (route.HasCheckpoints)
+        {
+            RequireFit(
+                $"on a fleet, a checkpoint with {job.Optimizer.Kind}{(hasCopy ? " and a delta codec" : "")}",
+                sizeof(float) * (kept + (hasCopy ? travel : 0)),
+                $"use fedavg{(hasCopy ? " and another codec" : "")}, {Smaller}"
+            );
+        }
+
         if (job.SecureAggregation is not null)
         {
             RequireFit("a masked update", sizeof(ulong) * update, Smaller);
@@ -66,7 +70,7 @@ internal static class MessageSizes
     private static bool CarriesModels(ChannelSpec channel) =>
         RolesOf(channel).Any(role => channel.Has(role, FunctionTags.Distribute) || channel.Has(role, FunctionTags.RingAllReduce));
 
-    private static bool IsOfTop(JobSpec job, ChannelSpec channel) =>
+    private bool IsOfTop(ChannelSpec channel) =>
         RolesOf(channel)
             .Any(role =>
                 channel.Has(role, FunctionTags.Distribute) && !job.Graph.Channels.Any(other => other.Has(role, FunctionTags.Upload))
@@ -74,12 +78,13 @@ internal static class MessageSizes
 
     private static RoleName[] RolesOf(ChannelSpec channel) => [channel.Pair.First, channel.Pair.Second];
 
-    private static void RequireFit(string what, long bytes, string remedy)
+    private void RequireFit(string what, long bytes, string remedy)
     {
-        if (bytes > LargestBytes)
+        var largest = route.BodyBytes - ReserveBytes;
+        if (bytes > largest)
         {
             throw new ModelMismatchException(
-                $"{what} has {(bytes + Megabyte - 1) / Megabyte} MB, but one message holds at most {LargestBytes / Megabyte} MB; {remedy}"
+                $"{what} has {(bytes + Megabyte - 1) / Megabyte} MB, but one message holds at most {largest / Megabyte} MB; {remedy}"
             );
         }
     }

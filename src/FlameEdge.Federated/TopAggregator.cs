@@ -150,7 +150,7 @@ internal abstract class TopAggregator : IRole
     {
         if (Parts.Channel is not MemoryChannel)
         {
-            MessageSizes.Require(_context.Job, Server);
+            new MessageSizes(_context.Job, _context.Route).Require(Server);
         }
 
         _run.Begin();

@@ -114,7 +114,7 @@ internal sealed class DryRun
 
         if (_faults.Count == 0)
         {
-            Guard(() => JobSizes.Require(Job, Description));
+            Guard(() => JobSizes.Require(Job, MessageRoute.OfFleet, Description));
         }
     }
 

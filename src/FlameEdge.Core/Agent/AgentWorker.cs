@@ -445,6 +445,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Knows = known => SetReport(_report with { Known = known }),
             State = _state,
             Lasting = LastingOf(plan, data),
+            Route = MessageRoute.OfFleet,
             Loops = _core.Setup.Loops.For(_job.Key, Id, data),
             LocalLog = (_, line) => LogLocally(Id.Value, line),
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),

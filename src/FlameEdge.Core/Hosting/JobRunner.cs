@@ -350,6 +350,7 @@ internal sealed class JobRunner(JobSetup setup)
             Knows = setup.Knows,
             LearnedAsync = setup.LearnedAsync,
             Lasting = setup.Lasting,
+            Route = setup.Route,
             LogLocally = line => setup.LogLocally(worker.Id, line),
         };
 

@@ -79,6 +79,9 @@ internal sealed record JobSetup
     /// <summary>The agent's own store; null outside a fleet.</summary>
     internal LastingState? Lasting { get; init; }
 
+    /// <inheritdoc cref="MessageRoute"/>
+    internal MessageRoute Route { get; init; } = MessageRoute.OfRun;
+
     /// <summary>Called after each round or batch that the worker has finished.</summary>
     internal Func<CancellationToken, Task> LearnedAsync { get; init; } = static _ => Task.CompletedTask;
 

@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models.Declared;
@@ -17,11 +18,11 @@ internal static class JobSizes
     /// <summary>Refuses a job whose messages would be too large.</summary>
     /// <param name="data">The description of the job's data; null if they are not known here.</param>
     /// <exception cref="ModelMismatchException">A message would be too large, or the model cannot be read.</exception>
-    public static void Require(JobSpec job, DataDescription? data = null)
+    public static void Require(JobSpec job, MessageRoute route, DataDescription? data = null)
     {
         if (job.Model is { } model && ValuesOf(model, data) is { } values)
         {
-            MessageSizes.Require(job, values);
+            new MessageSizes(job, route).Require(values);
         }
     }
 

@@ -1,7 +1,9 @@
 using FlameEdge.Agent.Reading;
+using FlameEdge.Channels;
 using FlameEdge.Client.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.JobFile;
+using FlameEdge.Mqtt;
 using FlameEdge.Parameters.Tensors;
 using FlameEdge.Running;
 using FlameEdge.Testing.Channels;
@@ -17,25 +19,44 @@ public class MessageSizeTests
     [InlineData(275, "", "the model has 1100 MB")]
     [InlineData(275, "backend: memory", null)]
     [InlineData(85, "optimizer: fedadam", null)]
-    [InlineData(93, "optimizer: fedadam", "a checkpoint with fedadam has 1116 MB")]
+    [InlineData(93, "optimizer: fedadam", "on a fleet, a checkpoint with fedadam has 1116 MB")]
     [InlineData(93, "optimizer: fedavgm", null)]
-    [InlineData(140, "optimizer: fedavgm", "a checkpoint with fedavgm has 1120 MB")]
+    [InlineData(140, "optimizer: fedavgm", "on a fleet, a checkpoint with fedavgm has 1120 MB")]
     [InlineData(140, "secureAggregation: {}", "a masked update has 1120 MB")]
     public void The_largest_message_decides(int millions, string line, string? reason)
     {
         using var fit = Large(millions, line);
         var job = JobIn(fit);
 
-        var error = Record.Exception(() => JobSizes.Require(job));
+        var error = Record.Exception(() => JobSizes.Require(job, MessageRoute.OfFleet));
 
-        Assert.Equal(reason, error?.Message.Split(',')[0]);
+        Assert.Equal(reason, error?.Message.Split(", but")[0]);
+    }
+
+    [Theory]
+    [Trait("group", "broker")]
+    [InlineData(93, "optimizer: fedadam", 1L << 30)]
+    [InlineData(275, "", 2L << 30)]
+    public async Task A_run_starts_its_loops_if_the_messages_that_it_sends_fit_its_limit(int millions, string line, long limit)
+    {
+        using var fit = Large(millions, line);
+        await using var broker = await EmbeddedBroker.StartAsync(new() { Port = FreePort.Find() });
+        fit.Options.Simulate = false;
+        fit.Options.Mqtt = new() { Broker = broker.Uri };
+        fit.Options.Mqtt.Transfer.MaximumAssemblyBytes = limit;
+
+        var error = await Assert.ThrowsAnyAsync<FlameEdgeException>(() =>
+            fit.RunAsync(static (_, _) => throw new InvalidOperationException("a loop has started"))
+        );
+
+        Assert.Contains("a loop has started", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     [Trait("group", "broker")]
     public async Task A_run_and_a_submission_give_the_same_refusal_before_any_loop_starts()
     {
-        using var fit = Large(93, "optimizer: fedadam");
+        using var fit = Large(275, "");
         fit.Options.Simulate = false;
         fit.Options.Mqtt = new() { Broker = new($"mqtt://127.0.0.1:{FreePort.Find()}") };
 
@@ -45,11 +66,20 @@ public class MessageSizeTests
         var ofSubmission = Assert.Throws<ModelMismatchException>(() => JobParcel.Read(fit.PathOf("job.yaml"), isWithData: false));
 
         Assert.Equal(
-            "a checkpoint with fedadam has 1116 MB, but one message holds at most 1056 MB; "
-                + "use fedavg, freeze more of the model, or make it smaller",
+            "the model has 1100 MB, but one message holds at most 1056 MB; freeze more of the model, or make it smaller",
             ofRun.Message
         );
         Assert.Equal(ofRun.Message, ofSubmission.Message);
+    }
+
+    [Fact]
+    public void A_submission_is_refused_for_its_checkpoint()
+    {
+        using var fit = Large(93, "optimizer: fedadam");
+
+        var error = Assert.Throws<ModelMismatchException>(() => JobParcel.Read(fit.PathOf("job.yaml"), isWithData: false));
+
+        Assert.StartsWith("on a fleet, a checkpoint with fedadam has 1116 MB", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,7 +97,7 @@ public class MessageSizeTests
             },
         };
 
-        var error = Assert.Throws<ModelMismatchException>(() => JobSizes.Require(job));
+        var error = Assert.Throws<ModelMismatchException>(() => JobSizes.Require(job, MessageRoute.OfFleet));
 
         Assert.Contains("has 1201 MB", error.Message, StringComparison.Ordinal);
     }

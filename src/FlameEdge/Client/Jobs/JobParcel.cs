@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Reading;
+using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -82,7 +83,7 @@ internal sealed record JobParcel(
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
         var job = reading.Plan!.Job; // A reading that has a text also has a plan.
         var readModel = ReaderOf(job.Model, isWithData);
-        JobSizes.Require(job);
+        JobSizes.Require(job, MessageRoute.OfFleet);
         var trained = WithoutBase(job.Model);
         if (trained is { } sent && text["model"] is JsonObject model)
         {
