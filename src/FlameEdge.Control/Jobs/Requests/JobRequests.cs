@@ -291,7 +291,8 @@ internal sealed class JobRequests(
         {
             var advice =
                 known.Record.Outcome == JobPhase.Stopped && request.State == "running"
-                    ? $": fetch its model with 'job show {job} --out DIR', and name that model.onnx in a new run. "
+                    ? $": to go on from its model, submit it with fleet.repeat, or fetch the model with 'job show {job} --out DIR' "
+                        + "and name that model.onnx in a new run. "
                         + "Only a job that is paused or has failed can be resumed: see 'job pause'"
                     : "";
             return $"'{request.State}' is not possible for a job that is {known.Record.Phase.ToString().ToLowerInvariant()}{advice}";

@@ -76,7 +76,7 @@ internal static class SubmissionChecks
 
         return known is { Outcome: null } && !IsSame(known, submission.Wish) && JobText.Differences(known.Text, text) is { Count: > 0 } keys
             ? $"a job of this name runs and differs in {string.Join(", ", keys)}: only datasets, rounds and fleet can change while it "
-                + "runs; stop it first, or give this one another name"
+                + "runs; stop it first, or give this one another name. To go on from the stopped model, submit with fleet.repeat"
             : null;
     }
 
