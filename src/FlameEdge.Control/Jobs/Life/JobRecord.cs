@@ -155,7 +155,7 @@ internal sealed class JobRecord
     /// <summary>The runs that operators have taken back, in order; null for none.</summary>
     public List<RunRange>? WithdrawnRuns { get; set; }
 
-    /// <summary>Which copies of rows this run learns. It does not change once agents know the run. Null unless the run repeats.</summary>
+    /// <summary>Which copies of rows this run learns. It does not change once agents know the run. Null without a series.</summary>
     public CopyRuns? Copies { get; set; }
 
     /// <summary>What operators should know about the start of this run.</summary>

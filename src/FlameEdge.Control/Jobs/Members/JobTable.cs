@@ -73,7 +73,7 @@ internal static class JobTable
                 Files = record.Files,
                 Start = record.Start?.Checkpoint,
                 Series = NextRun.LearnsAgain(record) ? record.Series : null,
-                Copies = record.Copies,
+                Copies = NextRun.LearnsAgain(record) ? record.Copies : null,
                 OnBoard = OnBoard(record),
             },
             FleetJson.Default.JobDocument

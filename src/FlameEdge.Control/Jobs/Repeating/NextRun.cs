@@ -103,8 +103,10 @@ internal static class NextRun
         if (LearnsAgain(record))
         {
             record.Series ??= ContentExchange.HashOf(Encoding.UTF8.GetBytes(record.Generation))[..record.Generation.Length];
-            record.Copies = new(record.Serial, record.WithdrawnRuns ?? []);
         }
+
+        // A run without 'repeat' can get it while it learns, and then reads the copies of earlier runs.
+        record.Copies = record.Series is null ? null : new(record.Serial, record.WithdrawnRuns ?? []);
     }
 
     /// <summary>A hash of what decides a job's first model: its section <c>model</c>, the file that this names, and the seed.</summary>

@@ -70,7 +70,7 @@ internal sealed class JobSlices
             Files = record.Files,
             Start = record.Start?.Checkpoint,
             Series = NextRun.LearnsAgain(record) ? record.Series : null,
-            Copies = record.Copies,
+            Copies = NextRun.LearnsAgain(record) ? record.Copies : null,
         };
         return [.. FleetJson.Write(document, FleetJson.Default.JobDocument)[..^1], .. ",\"slice\":"u8];
     }

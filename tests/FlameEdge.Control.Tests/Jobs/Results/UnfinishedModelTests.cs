@@ -85,6 +85,22 @@ public sealed class UnfinishedModelTests
     }
 
     [Fact]
+    public void A_run_that_gets_repeat_while_it_learns_leaves_out_the_withdrawn_copies()
+    {
+        Take("complete", 1);
+        Take("complete", 2);
+        Take("revert", 0);
+        _job.Send(ScriptedFleet.Job());
+        _job.Learn(3);
+        Assert.Null(_job.Document.Copies);
+
+        _job.Send(ScriptedFleet.Job(fleet: Repeat));
+
+        Assert.NotNull(_job.Document.Series);
+        Assert.Equal([new RunRange(2, 2)], _job.Document.Copies?.Withdrawn);
+    }
+
+    [Fact]
     public void Many_reverts_join_the_oldest_ranges_of_withdrawn_runs()
     {
         for (var run = 1; run < 40; run += 2)
