@@ -67,6 +67,17 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         fleet.PassUntil(() => fleet.Status is not null);
     }
 
+    /// <summary>The former controller returns for a while. Its successor runs meanwhile, or is stopped.</summary>
+    public async Task ReturnFormerControllerAsync()
+    {
+        var isAlone = Next(2) == 0;
+        Note(isAlone ? "the former controller returns while its successor is stopped" : "the former controller returns");
+        await (isAlone ? fleet.StopControllerAsync() : Task.CompletedTask);
+        await fleet.ReturnFormerControllerAsync(TimeSpan.FromSeconds(Any([4, 20, 60])));
+        fleet.StartController();
+        fleet.PassUntil(() => fleet.Status is not null);
+    }
+
     /// <summary>Switches a gateway off until <see cref="HealAsync"/>.</summary>
     public Task LoseGatewayAsync()
     {

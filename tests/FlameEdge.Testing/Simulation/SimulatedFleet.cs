@@ -24,10 +24,12 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     public static readonly TimeSpan Step = TimeSpan.FromSeconds(20);
 
     private static readonly AgentId s_controller = new("controller");
+    private static readonly AgentId s_former = new("former");
 
     private readonly TemporaryFolder _folder = new();
     private (SimulatedLine Line, BackgroundLoop Running)? _controller;
     private Controller? _started;
+    private SimulatedStore? _formerState;
 
     public SimulatedFleet()
     {
@@ -165,6 +167,20 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         );
     }
 
+    /// <summary>Lets a controller of another name begin the fleet. Its successor gets a copy of its state.</summary>
+    public async Task BeginWithFormerControllerAsync()
+    {
+        _formerState = new();
+        await RunFormerAsync(_formerState, Step);
+        ControllerState = new(_formerState);
+
+        // The successor would wait as a standby if it found the former controller's birth message.
+        Broker.Restart([]);
+    }
+
+    /// <summary>That controller returns with its old state for a while, as after a repair of its computer.</summary>
+    public Task ReturnFormerControllerAsync(TimeSpan time) => RunFormerAsync(new(Assert.IsType<SimulatedStore>(_formerState)), time);
+
     /// <summary>What the running controller knows. Read it only while the clock stands.</summary>
     public async Task<ControllerCore> ControllerCoreAsync()
     {
@@ -206,9 +222,13 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     public void Configure(string json) =>
         Broker.Publish(new(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json)));
 
+    /// <summary>Posts a request, and lets no time pass.</summary>
+    public void Send(string json) =>
+        Broker.Publish(new(BulletinTopic.OfJob(new(Job), new("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)));
+
     public void Submit(string json)
     {
-        Broker.Publish(new(BulletinTopic.OfJob(new(Job), new("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)));
+        Send(json);
         Pass(Tick);
     }
 
@@ -333,6 +353,25 @@ internal sealed class SimulatedFleet : IAsyncDisposable
             run.Exception?.InnerException is null or Diagnostics.ChannelException { Fault: Diagnostics.ChannelFault.Fenced },
             $"{run.Exception}"
         );
+
+    private async Task RunFormerAsync(SimulatedStore state, TimeSpan time)
+    {
+        var line = new SimulatedLine(Broker, s_former, Clock);
+        line.Connect();
+        var options = new ControllerOptions { Name = s_former.Value, Session = line.Session };
+        var running = new BackgroundLoop(async token =>
+        {
+            // The program starts a controller again as a standby when it finds a successor.
+            do
+            {
+                var controller = new Controller(line, new SharedMemory(Hub), state, options, Clock, Log.CreateLogger<Controller>());
+                await controller.RunAsync(token).ContinueWith(static run => RequireNoFault(run), TaskScheduler.Default);
+            } while (options.StandsBy && !token.IsCancellationRequested);
+        });
+        Pass(time);
+        line.End();
+        await running.DisposeAsync();
+    }
 
     private void Note(Bulletin notice)
     {

@@ -22,6 +22,8 @@ public sealed class FleetFaultTests
     // In seed 1008074 a backup has a trial whose week is over, and other gateways have refused its version since.
     public static TheoryData<int> UpkeepSeeds => [.. Enumerable.Range(0, 18), 1161, 1008074];
 
+    public static TheoryData<int> StopSeeds => [.. Enumerable.Range(0, 18)];
+
     [Theory]
     [MemberData(nameof(Seeds))]
     public Task Nothing_is_missing_when_the_right_controller_and_settings_are_back(int seed) => FaultStory.PlayAsync(seed);
@@ -33,6 +35,14 @@ public sealed class FleetFaultTests
     [Theory]
     [MemberData(nameof(UpkeepSeeds))]
     public Task The_problems_and_the_versions_in_use_are_those_of_the_simulation(int seed) => UpkeepStory.PlayAsync(seed);
+
+    [Theory]
+    [MemberData(nameof(StopSeeds))]
+    public Task No_finished_round_is_lost_unless_an_operator_takes_it_back(int seed) => StopStory.PlayAsync(seed);
+
+    [Fact(Explicit = true)]
+    [Trait("long", "fleet-upkeep")]
+    public Task No_round_is_lost_with_further_seeds() => PlaySeedsAsync(StopStory.PlayAsync);
 
     [Fact(Explicit = true)]
     [Trait("long", "fleet-faults")]
