@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
@@ -91,7 +92,8 @@ internal sealed class ChannelInbox : IAsyncDisposable
             }
             catch (ChannelClosedException closed) when (closed.InnerException is JobFailedException failure)
             {
-                throw failure;
+                ExceptionDispatchInfo.Throw(failure);
+                throw;
             }
             catch (ChannelClosedException closed) when (closed.InnerException is { } cause)
             {
