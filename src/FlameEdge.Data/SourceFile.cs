@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Topology;
@@ -88,7 +87,7 @@ internal static class SourceFile
         }
         catch (DecoderFallbackException error)
         {
-            throw EncodingRefusal.OfOne(path, error);
+            throw EncodingFault.OfOne(path, error);
         }
         catch (InvalidDataException error)
         {

@@ -1,5 +1,3 @@
-using FlameEdge.Channels.Transfer;
-
 namespace FlameEdge.Channels;
 
 /// <summary>What a job sends through a broker, and how large one message may be.</summary>
@@ -12,9 +10,5 @@ internal sealed record MessageRoute(long BodyBytes, bool HasCheckpoints)
     public static MessageRoute OfRun { get; } = new(MessageLimits.BodyBytes, HasCheckpoints: false);
 
     /// <summary>The route of a run whose options may raise the limit. A receiver with a lower limit refuses messages itself.</summary>
-    public static MessageRoute Of(TransferOptions options) =>
-        OfRun with
-        {
-            BodyBytes = Math.Max(MessageLimits.BodyBytes, options.MaximumAssemblyBytes),
-        };
+    public static MessageRoute Of(long assemblyBytes) => new(Math.Max(MessageLimits.BodyBytes, assemblyBytes), HasCheckpoints: false);
 }

@@ -1,6 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
-using FlameEdge.Data.Csv;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Hosting;
@@ -139,8 +139,8 @@ internal sealed class DryRun
         catch (DatasetException error)
         {
             // A run shows only the first few faults, but it lists all tables that need a code page in one.
-            var isList = EncodingRefusal.IsIn(error.Message);
-            var listed = faults.Values.ToLookup(fault => isList && EncodingRefusal.IsIn(fault.Error.Message));
+            var isList = EncodingFault.IsIn(error.Message);
+            var listed = faults.Values.ToLookup(fault => isList && EncodingFault.IsIn(fault.Error.Message));
             _faults.AddRange([.. listed[true].Take(1).Select(fault => fault with { Error = error }), .. listed[false]]);
             isPartial = true;
         }

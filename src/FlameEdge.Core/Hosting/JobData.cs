@@ -1,3 +1,4 @@
+using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
@@ -159,7 +160,7 @@ internal sealed class JobData(JobSetup setup)
     {
         var sources = setup.Plan.Job.Datasets.Values.Select(static dataset => dataset.Source).OfType<SourceSpec>();
         var tables = sources.SelectMany(static source => source.Paths.Select(path => (source, path)));
-        return (EncodingRefusal.IsIn(faults) ? EncodingRefusal.OfAll(tables, inner: null) : null) ?? new(faults);
+        return (EncodingFault.IsIn(faults) ? EncodingRefusal.OfAll(tables, inner: null) : null) ?? new(faults);
     }
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);

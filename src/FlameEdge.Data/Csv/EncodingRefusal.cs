@@ -8,23 +8,8 @@ namespace FlameEdge.Data.Csv;
 /// <summary>Refuses tables whose bytes do not fit their encoding. It lists all of them, as the option that names their code page.</summary>
 internal static class EncodingRefusal
 {
-    private const string Cause = "the text is not UTF-8, nor as named";
-    private const string Example = "windows-1252";
-
     // If more tables than this all need a code page, one name for all is easier to type.
     private const int FewTables = 3;
-
-    /// <summary>True for a message with such a refusal. Faults of datasets travel as texts.</summary>
-    public static bool IsIn(string message) => message.Contains(Cause, StringComparison.Ordinal);
-
-    /// <summary>The refusal of a reader, which knows no other table. Another folder may have a file of the same name.</summary>
-    public static DatasetException OfOne(string path, DecoderFallbackException error)
-    {
-        var full = Path.GetFullPath(path);
-        var relative = Path.GetRelativePath(Directory.GetCurrentDirectory(), full);
-        var isInside = !relative.StartsWith("..", StringComparison.Ordinal);
-        return Refusal(path, $"{PatternOf(isInside ? relative : full)}={Example}", error);
-    }
 
     /// <summary>Runs work that reads tables. If it refuses the encoding of one, the error lists all that need a code page.</summary>
     /// <param name="tables">All tables to which the user's option would apply.</param>
@@ -34,7 +19,7 @@ internal static class EncodingRefusal
         {
             return read();
         }
-        catch (DatasetException error) when (IsIn(error.Message))
+        catch (DatasetException error) when (EncodingFault.IsIn(error.Message))
         {
             throw OfAll(tables, error) ?? new DatasetException(error.Message, error);
         }
@@ -59,25 +44,14 @@ internal static class EncodingRefusal
 
         var value =
             refused.Length > FewTables && !files[false].Any()
-                ? Example
+                ? EncodingFault.Example
                 : string.Join(
                     ',',
-                    refused.Select(path => $"{ShortestPatternOf(path, files[false])}={Example}").Distinct(StringComparer.Ordinal)
+                    refused
+                        .Select(path => $"{ShortestPatternOf(path, files[false])}={EncodingFault.Example}")
+                        .Distinct(StringComparer.Ordinal)
                 );
-        return Refusal(refused.Length == 1 ? first : $"{first} and {refused.Length - 1} more", value, inner);
-    }
-
-    // A worker's report has room for 200 characters, so other machines get no list.
-    private static DatasetException Refusal(string place, string value, Exception? inner)
-    {
-        var option = value.All(static letter => char.IsLetterOrDigit(letter) || "-_./:,=".Contains(letter, StringComparison.Ordinal))
-            ? $"--encoding {value}"
-            : $"--encoding=\"{value}\"";
-        var remedy = DataText.Of(
-            $"{option} (the same value works as csv.encoding in a dataset, and as encoding in C#)",
-            $"csv: {{ encoding: FILE={Example} }} in its dataset"
-        );
-        return SourceFile.Fault(place, $"{Cause:shown}; save it as \"CSV UTF-8\", or name its code page: {remedy}", inner);
+        return EncodingFault.Of(refused.Length == 1 ? first : $"{first} and {refused.Length - 1} more", value, inner);
     }
 
     private static bool NeedsCodePage(SourceSpec source, string path)
@@ -106,20 +80,10 @@ internal static class EncodingRefusal
     // The file's name, with as many of its folders as tell it from the tables that are right.
     private static string ShortestPatternOf(string path, IEnumerable<string> right)
     {
-        var parts = PatternOf(Path.GetFullPath(path)).Split('/');
+        var parts = EncodingFault.PatternOf(Path.GetFullPath(path)).Split('/');
         return Enumerable
             .Range(1, parts.Length)
             .Select(count => string.Join('/', parts[^count..]))
             .FirstOrDefault(pattern => !right.Any(other => FileEncodings.Matches(pattern, other)), string.Join('/', parts));
     }
-
-    // These characters have a meaning in the value or in a shell, or begin a quote that an error message shortens.
-    private static string PatternOf(string path) =>
-        string.Concat(
-            path.Select(static letter =>
-                letter == '\\' ? '/'
-                : ",*'\"$`!".Contains(letter, StringComparison.Ordinal) ? '?'
-                : letter
-            )
-        );
 }

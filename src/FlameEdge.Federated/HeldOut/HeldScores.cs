@@ -1,9 +1,7 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
-using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
-using FlameEdge.Federated.Replicas;
 using FlameEdge.Methods;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;

@@ -117,7 +117,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         {
             Plan = loops.WritesFirstWeights ? RunLoops.WithFirstWeights(plan, folder, request.IsResume) : plan,
             Loops = loops,
-            Route = MessageRoute.Of(request.Mqtt.Transfer),
+            Route = MessageRoute.Of(request.Mqtt.Transfer.MaximumAssemblyBytes),
             Workers = _workers,
             Roles = parts.Roles,
             Engines = parts.Engines,

@@ -36,7 +36,7 @@ internal static class RunLoops
         // The top aggregator checks this too, but only after each loop has started and loaded the model.
         if (request is { IsSimulated: false, IsInProcess: false, IsResume: false })
         {
-            JobSizes.Require(plan.Job, MessageRoute.Of(request.Mqtt.Transfer));
+            JobSizes.Require(plan.Job, MessageRoute.Of(request.Mqtt.Transfer.MaximumAssemblyBytes));
         }
 
         return model.Path is null && workers.Count < plan.Workers.Count

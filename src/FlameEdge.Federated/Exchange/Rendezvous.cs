@@ -2,7 +2,7 @@ using System.IO.Hashing;
 using System.Text;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Federated.Replicas;
+namespace FlameEdge.Federated.Exchange;
 
 /// <summary>
 /// Chooses a worker's replica by highest random weight. All workers that know the same replicas make the same choice, without messages.

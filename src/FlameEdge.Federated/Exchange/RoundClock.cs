@@ -1,6 +1,6 @@
 using FlameEdge.Tasklets;
 
-namespace FlameEdge.Federated.Collecting;
+namespace FlameEdge.Federated.Exchange;
 
 /// <summary>Measures the time of a round, starting when this object is created.</summary>
 /// <param name="deadline">How long the round may take.</param>
