@@ -273,11 +273,13 @@ public sealed class FleetJsonTests
                     OnBoard = new Dictionary<string, string> { ["rows"] = "room" },
                     Start = Hash,
                     Series = "ef56",
+                    Copies = new(4, [new(2, 3)]),
                 },
                 """{"job":"j","generation":"g","revision":1,"text":{"job":"j"}"""
                     + ""","workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},"""
                     + """{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}]"""
-                    + ""","files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12","series":"ef56"}""",
+                    + ""","files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12","series":"ef56","copies":{"run":4"""
+                    + ""","withdrawn":[{"first":2,"last":3}]}}""",
                 """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
             },
             {

@@ -1,4 +1,4 @@
-using FlameEdge.Federated.Replicas;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Replicas;

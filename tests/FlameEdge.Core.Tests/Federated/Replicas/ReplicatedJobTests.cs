@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.Replicas;
 using FlameEdge.Rounds;
 using FlameEdge.State;
