@@ -37,7 +37,7 @@ public sealed class StartScoreTests : WearFiles
         await run.MoveTopAsync(await run.FirstSnapshot!);
         var moved = await run.RunAsync();
 
-        Assert.Equal(new() { Rows = 160, Accuracy = 0.5 }, whole.Start);
+        Assert.Equal((160, 0.5, new ScoreCoverage(2, 2)), (whole.Start?.Rows, whole.Start?.Accuracy, whole.Start?.Coverage));
         Assert.Equal((whole.Run, whole.Start, whole.Model.ContentHash()), (moved.Run, moved.Start, moved.Model.ContentHash()));
     }
 
