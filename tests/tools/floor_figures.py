@@ -34,7 +34,7 @@ def fleet(folder: Path, tool: Path, agent: Path, port: str) -> Iterator[list[str
     commands: list[list[str | Path]] = [
         ["mosquitto", "-p", port],
         [tool, "controller", "--state", "controller", *broker],
-        [agent, "serve", "--name", "gateway", "--state", "gateway", *broker],
+        [agent, "serve", "--name", "gateway", "--state", "gateway", "--data", folder, *broker],
     ]
     with ExitStack() as stack:
         for words in commands:
@@ -59,7 +59,7 @@ def figures_of(case: Case, name: str, seed: int, folder: Path, tool: Path, broke
     call(folder, tool, "run", *files, "--label", case.label, *settings, "--simulate", "--out", "alone")
     job = folder / "alone/job.yaml"
     job.write_text(job.read_text().replace("    label:", "    agents: gateway\n    label:"))
-    call(folder, tool, "job", "submit", job, *settings, "--with-data", "--watch", "--no-events", *broker)
+    call(folder, tool, "job", "submit", job, *settings, "--watch", "--no-events", *broker)
     call(folder, tool, "job", "show", name, "--out", "fleet", *broker)
     call(folder, tool, "job", "delete", name, *broker)
     texts = [call(folder, tool, "model", "predict", f"{out}/predictor.onnx", "new.csv") for out in ("alone", "fleet")]
