@@ -33,9 +33,6 @@ internal sealed class CheckAlarms
     /// <summary>True if any check is on or about to go on.</summary>
     public bool IsInDoubt => (On.Bits | _changing.Bits) != 0;
 
-    /// <summary>True if the last window keeps no check on, and turns none on.</summary>
-    public bool IsEnding => On.Bits == _changing.Bits;
-
     /// <summary>True while checks wait for the first window after a silence.</summary>
     public bool IsSuspended => _suspended.Length > 0;
 
@@ -53,6 +50,16 @@ internal sealed class CheckAlarms
 
     /// <summary>The state of one check. Only this class may change it.</summary>
     public HeldState this[Check check] => _states?[(int)check] ?? s_off;
+
+    /// <summary>The severity of all checks together, with those that are on as its reasons.</summary>
+    public Assessment Assess()
+    {
+        // False if the last window keeps no check on, and turns none on.
+        var isAnomalous = On.Bits != _changing.Bits;
+        return IsOn
+            ? new(isAnomalous ? Severity.Alarm : Severity.Clearing, Since, (ReasonCodes)On.Bits)
+            : new(isAnomalous ? Severity.Pending : Severity.Normal, null, ReasonCodes.None);
+    }
 
     /// <summary>Records whether a check's cause is present now. <paramref name="step"/> is the usual time between windows.</summary>
     public void Update(Check check, bool isConditionMet, TimeSpan step, TimeSpan now)

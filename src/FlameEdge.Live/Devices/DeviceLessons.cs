@@ -1,4 +1,5 @@
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.Samples;
 using FlameEdge.Telemetry;
 
@@ -10,7 +11,7 @@ internal sealed class DeviceLessons(
     string level,
     MonitorRules terms,
     DeviceClock clock,
-    UsualWatch usual,
+    DetectorEnsemble detectors,
     ClassWatch classes,
     ChangeWatch changes,
     AlarmSources sources,
@@ -29,15 +30,20 @@ internal sealed class DeviceLessons(
     public int Count { get; set; }
 
     /// <summary>True if the device should learn its usual behaviour again.</summary>
-    public bool IsFitDue(TimeSpan now) => terms.WatchesUsual && Fits.IsDue(now, usual.IsInDoubt);
+    public bool IsFitDue(TimeSpan now) => terms.WatchesUsual && Fits.IsDue(now, detectors.Baseline.IsInDoubt);
 
     /// <summary>
     /// Learns the usual behaviour from windows without an alarm, given oldest first. Returns true if an answer caused this fit.
     /// </summary>
     public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
-        usual.Learn(rows, clock.Age(now));
-        Fits.NoteFit(now, rows.Count, rows.Count == 0 ? default : rows[^1].Time - rows[0].Time, usual.UntilSettling(clock.Age(now)));
+        detectors.Baseline.Fit(rows, clock.Age(now));
+        Fits.NoteFit(
+            now,
+            rows.Count,
+            rows.Count == 0 ? default : rows[^1].Time - rows[0].Time,
+            detectors.Baseline.Range.Days.UntilSettling(clock.Age(now))
+        );
         var wasForAnswer = _isFitForAnswer;
         _isFitForAnswer = false;
         Count += wasForAnswer ? 1 : 0;
@@ -46,7 +52,7 @@ internal sealed class DeviceLessons(
 
     /// <summary>The answer that <c>acceptAfter</c> gives or takes back, if one is due; otherwise null.</summary>
     public GivenAnswer? TakeAcceptance(TimeSpan now, DateTimeOffset utc) =>
-        usual.TakeLapsed() is var (first, last) ? new(level, first, last, []) { IsUsual = false, IsByTime = true }
+        detectors.Checks.Levels?.TakeLapsed() is var (first, last) ? new(level, first, last, []) { IsUsual = false, IsByTime = true }
         : sources.Acceptance.TakeDue(now) is { } from
             ? targets.Present(isUsual: true, utc) with
             {
@@ -94,17 +100,17 @@ internal sealed class DeviceLessons(
         {
             if (isPresent)
             {
-                usual.Dismiss();
+                detectors.Feedback.Dismiss();
             }
         }
         else if (answer.IsUsual == true)
         {
             var wasAlarm = isPresent || isFitDue || sources.Periods.Overlaps(answer);
-            usual.Accept(answer, windows, wasAlarm, isPresent, remembered is [.., var last] ? last.Id : null);
+            detectors.Feedback.Accept(answer, windows, wasAlarm, isPresent, remembered is [.., var last] ? last.Id : null);
         }
         else if (answer.IsUsual == false)
         {
-            usual.Reject(answer, windows, isPresent);
+            detectors.Feedback.Reject(answer, windows, isPresent);
         }
 
         Count++;
@@ -132,7 +138,7 @@ internal sealed class DeviceLessons(
         sources.Undo(answer);
         if (answer.IsUsual == true && windows.Count > 0)
         {
-            usual.Reject(answer, windows, isPresent: false);
+            detectors.Feedback.Reject(answer, windows, isPresent: false);
         }
 
         Count++;

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 
 namespace FlameEdge.Live.Devices;
 
@@ -6,7 +7,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class DeviceTimers(
     DeviceClock clock,
     SilenceWatch silence,
-    UsualWatch usual,
+    DetectorEnsemble detectors,
     ClassWatch classes,
     AlarmSources sources,
     FitSchedule fits
@@ -16,7 +17,7 @@ internal sealed class DeviceTimers(
     private int _sameTicks;
 
     /// <summary>True if the device has nothing whose length its ticks count.</summary>
-    public bool IsIdle => sources.Alarm.OfIncident is null && !usual.IsOn;
+    public bool IsIdle => sources.Alarm.OfIncident is null && !detectors.IsOn;
 
     // One timer can start the next. So a device with a cause needs a tick that follows no news and changes nothing.
     private bool IsSettled => _sameTicks >= (IsIdle ? 1 : 2);
@@ -31,7 +32,7 @@ internal sealed class DeviceTimers(
     /// <summary>Records a tick.</summary>
     public void NoteTick()
     {
-        var ticked = (sources.Alarm.Version, IsIdle ? 0 : usual.Version, usual.TicksAt, usual.IsOn, usual.Joined);
+        var ticked = (sources.Alarm.Version, IsIdle ? 0 : detectors.Version, detectors.TicksAt, detectors.IsOn, detectors.Checks.Joined);
         _sameTicks = ticked == _ticked ? Math.Min(_sameTicks + 1, 2) : 0;
         _ticked = ticked;
     }
@@ -45,7 +46,7 @@ internal sealed class DeviceTimers(
             silence.Left(now),
             sources.Acceptance.UntilDue(now),
             sources.Incident.Behaviour is { Mark: not null, IsResting: false } ? sources.Incident.UntilStanding(seen) : null,
-            usual.ChangesAt - seen
+            detectors.ChangesAt - seen
         );
         return fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds ? TimeSpan.FromSeconds(fit) : due;
     }
@@ -69,5 +70,5 @@ internal sealed class DeviceTimers(
     }
 
     /// <summary>The time until the timers of the device may have to be stored.</summary>
-    public TimeSpan UntilSave(TimeSpan now) => usual.ChangingSince is null ? silence.UntilSave(now) : TimeSpan.Zero;
+    public TimeSpan UntilSave(TimeSpan now) => detectors.Checks.Alarms.ChangingSince is null ? silence.UntilSave(now) : TimeSpan.Zero;
 }

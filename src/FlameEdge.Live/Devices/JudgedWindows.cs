@@ -38,6 +38,9 @@ internal sealed class JudgedWindows
     /// <summary>Its judged values, not converted.</summary>
     public float[] Narrow { get; private set; } = [];
 
+    /// <summary>Its operating point; empty if no fields set one.</summary>
+    public float[] Point => _at;
+
     /// <summary>True if the checks see the last window.</summary>
     public bool IsChecked => _points.IsChecked(_at);
 

@@ -19,7 +19,7 @@ internal sealed partial class WatchedDevice
             Unusual = Unusual,
             Numbers = IsSilent ? null : _numbers.Shown,
             LearningUntil =
-                _terms.WatchesUsual && _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
+                _terms.WatchesUsual && _detectors.Baseline.IsLearning && !_silence.HasOnlyStates ? utc + (_detectors.Baseline.LearnedAt - _clock.Age(now)) : null,
             Heard = LastValueTime(now, utc),
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
@@ -45,7 +45,6 @@ internal sealed partial class WatchedDevice
     {
         var seen = _clock.Seen(now);
         var (sight, habit) = _silence.Save(now);
-        var (learned, last) = _usual.Save(seen);
         _pending.NoteSave(seen);
         _savedQuestion = Question;
         _savedVersion = Causes.Version;
@@ -66,11 +65,11 @@ internal sealed partial class WatchedDevice
             Sight = sight,
             Silence = habit,
             ClockBehind = Record.ClockBehind,
-            Usual = learned,
-            Checks = isLast || _usual.IsSaveDue ? _usual.SaveChecks() : null,
+            Usual = _detectors.Baseline.Save(seen),
+            Checks = isLast || _detectors.Checks.IsSaveDue ? _detectors.Checks.Save() : null,
             Lessons = Lessons.Count,
             FitSeconds = Lessons.Fits.SecondsLeft(now),
-            Unusual = last with { Time = Targets.Newest?.Time },
+            Unusual = _detectors.Save(seen) with { Time = Targets.Newest?.Time },
             Classes = _classes.Save(seen),
             CorrectedClass = _classes.Corrected,
             Question = Question,

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Vibration;
@@ -23,7 +24,7 @@ internal sealed partial class WatchedDevice
     private readonly SilenceWatch _silence;
     private readonly AlarmSources _sources;
     private readonly UncheckedFields _unchecked;
-    private readonly UsualWatch _usual;
+    private readonly DetectorEnsemble _detectors;
     private readonly ClassWatch _classes;
     private readonly ChangeWatch _changes;
     private readonly FirstReadings _first;
@@ -67,10 +68,10 @@ internal sealed partial class WatchedDevice
         Journal.AcknowledgedBy = memory?.AcknowledgedBy;
         _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         _silence = new(terms, memory, now);
-        _usual = new(terms, memory, now);
+        _detectors = new(terms, memory, now);
         _classes = new(terms, memory, now);
         Bearing = terms.Vibration is { } vibration ? new(terms, vibration, memory?.Bearing) : null;
-        _sources = new(terms, _shown, _silence, _classes, _usual, Bearing, memory, new(now, now, utc), AskAbout, Journal);
+        _sources = new(terms, _shown, _silence, _classes, _detectors, Bearing, memory, new(now, now, utc), AskAbout, Journal);
         _unchecked = new(terms, _silence, States);
 
         // The values of a stored window have other places after a change of the fields.
@@ -88,13 +89,13 @@ internal sealed partial class WatchedDevice
             Targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
         }
 
-        _pending = new(_usual, _classes, now);
-        Lessons = new(level, terms, _clock, _usual, _classes, _changes, _sources, Targets)
+        _pending = new(_detectors, _classes, now);
+        Lessons = new(level, terms, _clock, _detectors, _classes, _changes, _sources, Targets)
         {
             Fits = new(memory?.FitSeconds, now),
             Count = memory?.Lessons ?? 0,
         };
-        Timers = new(_clock, _silence, _usual, _classes, _sources, Lessons.Fits);
+        Timers = new(_clock, _silence, _detectors, _classes, _sources, Lessons.Fits);
         Record = new(level) { ClockBehind = memory?.ClockBehind };
         _since = memory is { Since.UtcTicks: > 0 } ? memory.Since : utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
@@ -145,13 +146,13 @@ internal sealed partial class WatchedDevice
     public DateTimeOffset Since => _since;
 
     /// <summary>The value of <c>unusual</c> in its state.</summary>
-    public double? Unusual => _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null;
+    public double? Unusual => _detectors.Score is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null;
 
     /// <summary>What an answer can refer to.</summary>
     public AnswerTargets Targets { get; }
 
-    /// <inheritdoc cref="UsualWatch.IsDamaged"/>
-    public bool HasLostChecks => _usual.IsDamaged;
+    /// <inheritdoc cref="Detecting.Daily.DailyChecks.IsDamaged"/>
+    public bool HasLostChecks => _detectors.Checks.Daily?.IsDamaged == true;
 
     /// <summary>Its states.</summary>
     public StateWatch States => _sources.States;
@@ -245,13 +246,13 @@ internal sealed partial class WatchedDevice
     public string Shown => _shown.Text;
 
     /// <summary>The usual range of each value, in the device's last mode.</summary>
-    public IReadOnlyList<UsualRange> Usual => _usual.Ranges;
+    public IReadOnlyList<UsualRange> Usual => _detectors.Baseline.Ranges;
 
     /// <summary>Its operating modes; empty while it has no usual ranges.</summary>
-    public OperatingMode[] Modes => Usual.Count == 0 ? [] : _usual.Comparer.ShownModes;
+    public OperatingMode[] Modes => Usual.Count == 0 ? [] : _detectors.Baseline.Comparer.ShownModes;
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
-    public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();
+    public IReadOnlyList<LiveReason> Reasons => _detectors.Explainer.Reasons();
 
     /// <summary>True if the device's state shows the values of its last window, or its readings before the first window.</summary>
     public bool ShowsValues =>
@@ -316,7 +317,7 @@ internal sealed partial class WatchedDevice
     {
         if (_numbers.Use(model) && model is not null)
         {
-            _usual.Compare(model.Differences, _clock.Age(now));
+            _detectors.Baseline.Compare(model.Differences, _clock.Age(now));
             if (model.Model is not null)
             {
                 Lessons.Fits.Hurry();
@@ -339,7 +340,7 @@ internal sealed partial class WatchedDevice
     {
         _clock.NoteWindow(now);
         named =
-            named is { } fault && model.IsLive && _terms.AlarmClasses([]).Contains(fault.Class) && _usual.Comparer.IsExplained(features)
+            named is { } fault && model.IsLive && _terms.AlarmClasses([]).Contains(fault.Class) && _detectors.Baseline.Comparer.IsExplained(features)
                 ? null
                 : named;
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
@@ -347,7 +348,7 @@ internal sealed partial class WatchedDevice
         if (
             !IsPaused
             && !_terms.IsMedia
-            && _changes.Take(_usual.Comparer.Comparable(features), _usual.IsLearning, now, utc, States.ModeCount) is { } question
+            && _changes.Take(_detectors.Baseline.Comparer.Comparable(features), _detectors.Baseline.IsLearning, now, utc, States.ModeCount) is { } question
             && !_classes.ShowsFault
         )
         {
@@ -371,11 +372,11 @@ internal sealed partial class WatchedDevice
 
         if (_terms.WatchesUsual)
         {
-            var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-            _usual.Take(compared, peers, _clock.Age(now), utc, facts);
+            var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _detectors.Step);
+            _detectors.Take(compared, peers, _clock.Age(now), utc, facts);
         }
 
-        Bearing?.Judge(features, last.IsUnusual || _usual.OfLimit > 1 || _classes.ShowsFault || Limits.IsBroken, _usual.IsLearning);
+        Bearing?.Judge(features, last.IsUnusual || _detectors.Score > 1 || _classes.ShowsFault || Limits.IsBroken, _detectors.Baseline.IsLearning);
         _classes.Hints.Take(named, now, utc);
         Targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
         if (!last.IsUnusual)
@@ -386,7 +387,7 @@ internal sealed partial class WatchedDevice
 
         if (HasBehaviourAlarm)
         {
-            _sources.Periods.NoteWindow(_classes.ShowsAlarmed, _usual.OfLimit > 1, utc);
+            _sources.Periods.NoteWindow(_classes.ShowsAlarmed, _detectors.Score > 1, utc);
         }
 
         return last;
@@ -401,7 +402,7 @@ internal sealed partial class WatchedDevice
             return null;
         }
 
-        var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_usual.Comparer.IsBeyond(features);
+        var isUsual = LearningRule.Allows(Lesson.Modes, _sources.FactsOf(_changes.ShowsFault)) && !_detectors.Baseline.Comparer.IsBeyond(features);
         return new(time, features, IsUnusual: !isUsual) { Mode = States.ModeText };
     }
 
@@ -470,11 +471,11 @@ internal sealed partial class WatchedDevice
         var seen = _clock.Seen(now);
         if (IsPaused || IsSilent || (_silence.BlindFields & ~_ticked.BlindFields) != 0)
         {
-            _usual.Drop(IsPaused, seen);
+            _detectors.Drop(IsPaused, seen);
             _classes.Drop(IsPaused);
         }
 
-        _usual.Tick(seen);
+        _detectors.Tick(seen);
         _classes.Tick(seen);
         _sources.Update(new(now, seen, utc), IsPaused, Targets);
 
@@ -509,7 +510,7 @@ internal sealed partial class WatchedDevice
     }
 
     /// <summary>True if a kill would lose too much of its timers, or of what it has learned.</summary>
-    public bool IsSaveDue(TimeSpan now) => _silence.IsSaveDue(now) || _pending.IsSaveDue(_clock.Seen(now)) || _usual.IsSaveDue;
+    public bool IsSaveDue(TimeSpan now) => _silence.IsSaveDue(now) || _pending.IsSaveDue(_clock.Seen(now)) || _detectors.Checks.IsSaveDue;
 
     private void AskAbout(LiveQuestion question)
     {

@@ -47,7 +47,7 @@ internal static class CoreLayers
     public static string PathOf(string folder) =>
         Path.Combine(SourceTree.Root, "src", Folders[folder], OnlyFolderOf(Folders[folder]) is null ? folder : "");
 
-    /// <summary>A source file's path from its top folder on, such as <c>Live/Devices/UsualWatch.cs</c>.</summary>
+    /// <summary>A source file's path from its top folder on, such as <c>Live/Devices/DatasetMonitor.cs</c>.</summary>
     public static string PlaceOf(string project, string path) =>
         Path.Combine(OnlyFolderOf(project) ?? "", Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", project), path));
 

@@ -1,6 +1,7 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Parameters;
@@ -140,11 +141,11 @@ public sealed class DailyChecksTests
     public void A_window_allocates_nothing()
     {
         var dataset = new TelemetrySettings { Name = "d", Fields = [.. Enumerable.Range(0, 8).Select(static field => $"f{field}")] };
-        var watch = new UsualWatch(MonitorRules.Of(new() { Dataset = "d" }, dataset), null, TimeSpan.Zero);
+        var detectors = new DetectorEnsemble(MonitorRules.Of(new() { Dataset = "d" }, dataset), null, TimeSpan.Zero);
         var random = new PortableRandom(1);
         var rows = Enumerable.Range(0, 1000).Select(step => RowOf(TimeSpan.FromMinutes(10 * step), random)).ToList();
         rows[..900].ForEach(Take);
-        watch.Learn(rows, TimeSpan.FromMinutes(9000));
+        detectors.Baseline.Fit(rows, TimeSpan.FromMinutes(9000));
         rows[900..950].ForEach(Take);
         var last = rows[950..];
         Action<HistoryRow> take = Take;
@@ -153,12 +154,12 @@ public sealed class DailyChecksTests
         last.ForEach(take);
 
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
-        Assert.Equal(CheckSet.Names.Except(["week", "drift"]), watch.ReadyChecks);
+        Assert.Equal(CheckSet.Names.Except(["week", "drift"]), detectors.Explainer.ReadyChecks);
 
         void Take(HistoryRow row)
         {
-            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
-            watch.Tick(row.Time - DateTimeOffset.UnixEpoch);
+            detectors.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
+            detectors.Tick(row.Time - DateTimeOffset.UnixEpoch);
         }
     }
 

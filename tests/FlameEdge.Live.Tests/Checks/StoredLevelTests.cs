@@ -49,9 +49,9 @@ public sealed class StoredLevelTests
             Play(stored, hour);
 
             Assert.Equal(s_daily.Select(kept.Checks.OfLimit), s_daily.Select(stored.Checks.OfLimit));
-            Assert.Equal(kept.Lapsed, stored.Lapsed);
-            lapses += kept.Lapsed is null ? 0 : 1;
-            kept.Lapsed = null;
+            var lapsed = kept.TakeLapsed();
+            Assert.Equal(lapsed, stored.TakeLapsed());
+            lapses += lapsed is null ? 0 : 1;
         }
 
         Assert.Equal(1, lapses);

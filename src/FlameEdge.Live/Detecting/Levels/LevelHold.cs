@@ -17,6 +17,7 @@ internal sealed class LevelHold
     private readonly CheckAlarms _alarm;
     private GrossValue[] _values;
     private bool _isShown;
+    private bool _hasHeld;
     private double _shownHours;
     private double _hoursSinceGross = double.PositiveInfinity;
 
@@ -49,17 +50,25 @@ internal sealed class LevelHold
     /// <summary>True if a value is gross in the last window that had it.</summary>
     public bool IsGross => _hoursSinceGross == 0;
 
-    /// <summary>True if a value was gross within the last hour.</summary>
-    public bool WasGross => _hoursSinceGross < 1;
-
-    /// <summary>True while the checks do not see a value.</summary>
-    public bool IsHiding => _isShown && Alarm.IsOn;
-
     /// <summary>The places of the values that are held.</summary>
     public IEnumerable<int> Held => Enumerable.Range(0, _values.Length).Where(value => _values[value].IsHeld);
 
+    // True while the checks do not see a value.
+    private bool IsHiding => _isShown && Alarm.IsOn;
+
     // Without these two checks, no level raises an alarm by its size.
     private bool IsChosen => _settings.Checks.Has(Check.Range) || _settings.Checks.Has(Check.Record);
+
+    /// <param name="isJudged">False while no present window is known.</param>
+    public Assessment Assess(bool isJudged) =>
+        _alarm.Assess() with
+        {
+            Reasons =
+                (isJudged && IsGross ? ReasonCodes.Gross : default)
+                | (_hoursSinceGross < 1 ? ReasonCodes.RecentlyGross : default)
+                | (_hasHeld ? ReasonCodes.OftenGross : default)
+                | (IsHiding ? ReasonCodes.HeldLevel : default),
+        };
 
     /// <summary>Judges a window.</summary>
     /// <param name="passed">The time that it covers.</param>
@@ -153,15 +162,20 @@ internal sealed class LevelHold
             .Range(0, _values.Length)
             .Any(value => !(IsHiding && _values[value].IsHeld) && IsOften(windows, window => IsGrossIn(window, value)));
 
-    /// <summary>Lets the ranges follow the modes of a fit.</summary>
+    /// <summary>Lets the ranges follow the modes of a fit, once the limit of <c>range</c> is settled.</summary>
     /// <param name="age">How long the device has been watched.</param>
-    public void Follow(ReadOnlySpan<float> window, TimeSpan age) =>
-        Homes.Follow(
-            _range.Modes.ToArray(),
-            window,
-            value => _values[value] is { IsAnswered: true } or { AllowedHours: not null },
-            age < _settings.Day * YoungDays
-        );
+    public void Follow(ReadOnlySpan<float> window, TimeSpan age)
+    {
+        if (_range.Days.IsSettled)
+        {
+            Homes.Follow(
+                _range.Modes.ToArray(),
+                window,
+                value => _values[value] is { IsAnswered: true } or { AllowedHours: not null },
+                age < _settings.Day * YoungDays
+            );
+        }
+    }
 
     /// <summary>Notes the values that an acceptance has moved out of their range.</summary>
     public void NoteAccepted(IReadOnlyList<float[]> windows) =>
@@ -216,9 +230,11 @@ internal sealed class LevelHold
     {
         var isGross = false;
         _isShown = false;
+        _hasHeld = false;
         foreach (ref readonly var one in _values.AsSpan())
         {
             isGross |= one.IsGross;
+            _hasHeld |= one.IsHeld;
             _isShown |= one.IsGross && one.IsHeld;
         }
 

@@ -30,6 +30,7 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
     private TimeSpan _remembered;
     private TimeSpan _away;
     private bool _isChanged;
+    private (DateTimeOffset From, DateTimeOffset To)? _lapsed;
 
     /// <summary>The present checks.</summary>
     public DailyChecks Checks { get; private set; } = DailyChecks.Of(settings, names, sampling);
@@ -42,9 +43,6 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
 
     /// <summary>True if the state should be stored.</summary>
     public bool IsSaveDue => _isChanged || Checks.IsSaveDue;
-
-    /// <summary>The period of a level that has lapsed, until the caller has removed it from the history; otherwise null.</summary>
-    public (DateTimeOffset From, DateTimeOffset To)? Lapsed { get; set; }
 
     private bool HasMoved => _copy.Length > 0;
 
@@ -128,6 +126,14 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         End();
     }
 
+    /// <summary>Returns the period of a level that has lapsed, once, so that the caller removes it from the history.</summary>
+    public (DateTimeOffset From, DateTimeOffset To)? TakeLapsed()
+    {
+        var lapsed = _lapsed;
+        _lapsed = null;
+        return lapsed;
+    }
+
     /// <summary>Returns the whole state, for storing on disk.</summary>
     public byte[] Save()
     {
@@ -169,7 +175,7 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         if (_isByTime && !level.IsBroken && !isWeekly)
         {
             Return(level);
-            Lapsed = (level.From, level.To);
+            _lapsed = (level.From, level.To);
         }
 
         _earlier = level;

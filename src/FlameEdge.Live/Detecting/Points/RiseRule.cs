@@ -56,6 +56,15 @@ internal sealed class RiseRule
 
     private bool IsChosen => _settings.Checks.Has(Check.Range) || _settings.Checks.Has(Check.Record);
 
+    /// <param name="at">The operating point of the last window.</param>
+    public Assessment Assess(float[] at) =>
+        _alarm.Assess() with
+        {
+            Reasons = Alarm.IsOn
+                ? (HasRisen ? ReasonCodes.Rise : default) | (_points.IsStanding(at) ? ReasonCodes.Standstill : default)
+                : default,
+        };
+
     /// <summary>True once it knows a day of the machine.</summary>
     /// <param name="age">How long the device has been watched.</param>
     public bool IsReady(TimeSpan age) => IsChosen && age >= _settings.Day && _points.Windows >= HistorySpan.FewestRows;

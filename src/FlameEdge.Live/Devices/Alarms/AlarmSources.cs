@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Devices.Vibration;
@@ -12,7 +13,7 @@ internal sealed class AlarmSources
 {
     private readonly SilenceWatch _silence;
     private readonly ClassWatch _classes;
-    private readonly UsualWatch _usual;
+    private readonly DetectorEnsemble _detectors;
     private readonly DeviceJournal _journal;
     private readonly TimeSpan _raiseAfter;
     private readonly bool _isMedia;
@@ -26,7 +27,7 @@ internal sealed class AlarmSources
         ShownName shown,
         SilenceWatch silence,
         ClassWatch classes,
-        UsualWatch usual,
+        DetectorEnsemble detectors,
         BearingWatch? bearing,
         DeviceMemory? memory,
         AlarmTime time,
@@ -36,16 +37,16 @@ internal sealed class AlarmSources
     {
         _silence = silence;
         _classes = classes;
-        _usual = usual;
+        _detectors = detectors;
         _journal = journal;
         _raiseAfter = terms.RaiseAfter;
         _isMedia = terms.IsMedia;
         States = new(terms, shown, memory);
         Limits = new(terms, shown, memory);
-        Incident = new(terms, shown, usual, States, Limits, memory);
-        Acceptance = new(terms, usual, memory, ask, IsAcceptanceBarred);
-        FalseAlarms = new(terms, usual, journal, memory?.FalseAlarms);
-        Test = new(shown, usual);
+        Incident = new(terms, shown, detectors, States, Limits, memory);
+        Acceptance = new(terms, detectors, memory, ask, IsAcceptanceBarred);
+        FalseAlarms = new(terms, detectors, journal, memory?.FalseAlarms);
+        Test = new(shown, detectors);
         var isAtOnce = terms.IsMedia && terms.RaiseAfter == TimeSpan.Zero;
         Alarm = new(
             shown,
@@ -53,8 +54,11 @@ internal sealed class AlarmSources
                 (States.Faults, null),
                 (WithRace(Limits.Faults), () => Incident.Limit.Acknowledged),
                 (new SilenceCause(shown, _silence), null),
-                (WithRace(new ClassCause(shown, _classes, usual, Incident.Class, StartOfNamed, isAtOnce)), NamedAt),
-                (WithRace(new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour, FalseAlarms)), AcknowledgementOfClass),
+                (WithRace(new ClassCause(shown, _classes, detectors, Incident.Class, StartOfNamed, isAtOnce)), NamedAt),
+                (
+                    WithRace(new BehaviourCause(shown, detectors, _classes, Acceptance, Incident.Behaviour, FalseAlarms)),
+                    AcknowledgementOfClass
+                ),
                 (Test, null),
             ],
             Incident,
@@ -100,7 +104,7 @@ internal sealed class AlarmSources
     {
         var hasClass = Alarm[CauseKind.Class] is not null && !Alarm.IsResting(CauseKind.Class);
         var mayReturn = Incident.IsInDoubt && (Incident.Class.IsResting || Acceptance.Series is { IsFault: true });
-        var hasAlarm = (_isMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || isAnswered || Incident.IsInDoubt;
+        var hasAlarm = (_isMedia ? _classes.ShowsFault : hasClass) || _detectors.IsOn || isAnswered || Incident.IsInDoubt;
         return (hasAlarm ? WindowFacts.Alarm : default)
             | (hasClass || _classes.ShowsFault || isAnswered || mayReturn ? WindowFacts.KnownFault : default)
             | (Alarm.IsResting(CauseKind.Behaviour) ? WindowFacts.Resting : default);
@@ -205,7 +209,7 @@ internal sealed class AlarmSources
     public void Repair(AlarmTime time)
     {
         Alarm.Close(LiveAlarmEnd.Repaired, time.Utc);
-        _usual.Repair(time.Seen);
+        _detectors.Feedback.Repair(time.Seen);
         _classes.Drop(isPause: true);
         _silence.ClearIfOver();
         Limits.Tick(time.Now, isAtOnce: true);
@@ -265,7 +269,7 @@ internal sealed class AlarmSources
             Incident.Class.NoteShown();
         }
 
-        if (Incident.Behaviour.Mark is not null && _usual is { IsOn: true, IsEnding: false })
+        if (Incident.Behaviour.Mark is not null && _detectors.Assess() is { IsOn: true, IsAnomalous: true })
         {
             Incident.Behaviour.NoteShown();
         }

@@ -1,16 +1,16 @@
 using FlameEdge.Live.Detecting;
-using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.Devices.FalseAlarms;
 using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
 
-/// <summary>The cause for unusual behaviour.</summary>
+/// <summary>The cause for unusual behaviour. It carries out the decisions of <see cref="AlarmPolicy"/>, and words them.</summary>
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="mode">The mode in which the cause began.</param>
 internal sealed class BehaviourCause(
     ShownName shown,
-    UsualWatch usual,
+    DetectorEnsemble detectors,
     ClassWatch classes,
     LevelAcceptance acceptance,
     AlarmMode mode,
@@ -30,15 +30,15 @@ internal sealed class BehaviourCause(
     private bool _hasBegunAway;
 
     // True if the checks were on at the last look. During a hold, they go on again only for a further fault.
-    private bool _wasBesideHold = usual.IsBesideHold;
+    private bool _hadFurtherFault = AlarmPolicy.HasFurtherFault(detectors.Assess());
 
     // Most checks that join an alarm show its effects on other values. On a spiky device, one field may be in alarm for days.
-    private bool IsFurtherFault =>
+    private bool IsNewFinding =>
         _rested is not null
-        || usual.IsSpiky
+        || detectors.Checks.Daily?.IsSpiky == true
         || (
-            (usual.Begun.Has(Check.Stuck) || usual.Begun.Has(Check.Drift))
-            && (mode.IsAway || usual.Reasons() is not [var found, ..] || !_named.Contains((found.Check, found.Value)))
+            (detectors.Checks.Begun.Has(Check.Stuck) || detectors.Checks.Begun.Has(Check.Drift))
+            && (mode.IsAway || detectors.Explainer.Reasons() is not [var found, ..] || !_named.Contains((found.Check, found.Value)))
         );
 
     /// <inheritdoc/>
@@ -47,57 +47,34 @@ internal sealed class BehaviourCause(
         _rested = null;
         _wasCovered = falseAlarms.Cover is not null;
         falseAlarms.Look(cause is not null, time.Utc);
-        if (falseAlarms.Cover is not null)
+        var found = detectors.Assess();
+        _hasBegunAway = found.IsOn && mode.IsAway && (_hasBegunAway || detectors.Checks.Begun.Bits != 0);
+        switch (AlarmPolicy.Decide(found, FeedbackOf(cause), cause is null ? null : OpenAlarmOf(cause, found.IsOn)))
         {
-            return Verdict.Absent;
+            case AlarmAction.Raise:
+                _rested = mode.Wake(time.Utc);
+                return Verdict.Present;
+            case AlarmAction.Rest:
+                mode.Rest(time.Utc);
+                return Verdict.Present;
+            case AlarmAction.Keep:
+                return Verdict.CannotTell;
+            default:
+                return Verdict.Absent;
         }
-
-        _hasBegunAway = mode.IsAway && usual.IsOn && (_hasBegunAway || usual.Begun.Bits != 0);
-        if (
-            cause is not null
-            && usual.IsOn
-            && mode is { IsAway: true, Overdue: null }
-            && (mode.IsStanding || (!_hasBegunAway && usual.IsOnlyLagging))
-        )
-        {
-            mode.Rest(time.Utc);
-            return Verdict.Present;
-        }
-
-        // The checks may have learned the new level before a person acknowledged the alarm.
-        var hasStayed =
-            cause is not null
-            && !mode.IsAway
-            && ((usual.HasGrossLevel && !mode.IsResting) || (cause.Acknowledged is not null && acceptance.HasStayed(cause)));
-        if (usual.IsOn || hasStayed)
-        {
-            _rested = mode.Wake(time.Utc);
-            return Verdict.Present;
-        }
-
-        if (cause is not null && !usual.HasChecked(cause.Because is [var first, ..] ? first : null))
-        {
-            return Verdict.CannotTell;
-        }
-
-        if (cause is null || mode.IsOver || IsRemoved(cause))
-        {
-            return Verdict.Absent;
-        }
-
-        mode.Rest(time.Utc);
-        return Verdict.Present;
     }
 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
         // A hold may last for weeks, so a further fault is a new alarm, which also reaches webhooks.
-        cause = usual.IsBesideHold && !_wasBesideHold && usual.Begun.Bits != 0 ? null : cause;
-        _wasBesideHold = usual.IsBesideHold;
+        var found = detectors.Assess();
+        var hasFurtherFault = AlarmPolicy.HasFurtherFault(found);
+        cause = hasFurtherFault && !_hadFurtherFault && detectors.Checks.Begun.Bits != 0 ? null : cause;
+        _hadFurtherFault = hasFurtherFault;
         var next =
-            cause is null || (!mode.IsResting && (usual.Joined != 0 || HasNews(cause, time))) ? Found(cause, time)
-            : HasOutlasted(cause) ? Found(cause, time) with { Renewed = cause.Renewed }
+            cause is null || (!mode.IsResting && (detectors.Checks.Joined != 0 || HasNews(cause, time))) ? Found(cause, time)
+            : MustNameFirst(cause, AlarmPolicy.RemainingCheck(found)) ? Found(cause, time) with { Renewed = cause.Renewed }
             : WithHint(cause, time);
         if (cause is null || _rested is not null)
         {
@@ -109,15 +86,36 @@ internal sealed class BehaviourCause(
 
     /// <inheritdoc/>
     public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
-        IsRemoved(cause)
+        RecoveryCheck.IsRemoved(cause, detectors)
             ? LiveAlarmEnd.Removed("its check is turned off or learns anew")
             : mode.Overdue ?? acceptance.OfLearned(cause, time.Utc);
+
+    private static bool MustNameFirst(LiveAlarm cause, string? check) =>
+        check is not null && cause.Because is [var first, ..] && first.Check != check;
+
+    private AlarmFeedback FeedbackOf(LiveAlarm? cause) =>
+        falseAlarms.Cover is not null ? AlarmFeedback.FalseAlarm
+        : cause?.Acknowledged is not null ? AlarmFeedback.Acknowledged
+        : AlarmFeedback.None;
+
+    private OpenAlarm OpenAlarmOf(LiveAlarm cause, bool isOn)
+    {
+        var match =
+            !mode.IsAway ? ModeMatch.Same
+            : mode.IsOverdue ? ModeMatch.Overdue
+            : mode.IsStanding ? ModeMatch.Standstill
+            : _hasBegunAway ? ModeMatch.OtherWithAnomaly
+            : ModeMatch.Other;
+        return isOn
+            ? new(match, Recovery.None, mode.IsResting)
+            : new(match, RecoveryCheck.Of(cause, detectors, mode), mode.IsResting, acceptance.HasStayed(cause));
+    }
 
     private LiveAlarm Found(LiveAlarm? cause, AlarmTime time)
     {
         var hint = classes.Hints.Hint;
         _hinted = hint?.Class;
-        var because = usual.Reasons(isBegunFirst: _rested is null);
+        var because = detectors.Explainer.Reasons(isBegunFirst: _rested is null);
         if (cause is null)
         {
             _named.Clear();
@@ -128,7 +126,7 @@ internal sealed class BehaviourCause(
             _named.Add((first.Check, first.Value));
         }
 
-        var text = AlarmWords.Unusual(cause is null ? usual.Lasted(time.Seen) : LastedOf(cause, time), because, hint);
+        var text = AlarmWords.Unusual(cause is null ? detectors.Assess().Lasted(time.Seen) : LastedOf(cause, time), because, hint);
         return LiveAlarm.Of(CauseKind.Behaviour, shown.Text, text, AlarmWords.Warning, cause?.Time ?? time.Utc) with
         {
             Because = because,
@@ -150,9 +148,7 @@ internal sealed class BehaviourCause(
 
     // The timers of the checks start again after each rest.
     private TimeSpan LastedOf(LiveAlarm cause, AlarmTime time) =>
-        new(Math.Max(usual.Lasted(time.Seen).Ticks, (time.Utc - cause.Time).Ticks));
-
-    private bool IsRemoved(LiveAlarm cause) => cause.Because is [var first, ..] && !usual.Watches(first) && !IsBack(first);
+        new(Math.Max(detectors.Assess().Lasted(time.Seen).Ticks, (time.Utc - cause.Time).Ticks));
 
     private LiveAlarm WithNotice(LiveAlarm cause)
     {
@@ -161,35 +157,20 @@ internal sealed class BehaviourCause(
         return text.Notice == notice ? cause : cause.With(shown.Text, text with { Notice = notice });
     }
 
-    // True if a held level or a drift is all that is left, and the alarm does not name it first yet.
-    private bool HasOutlasted(LiveAlarm cause) =>
-        cause.Because is [var first, ..]
-        && (
-            usual is { IsHolding: true, IsOnlyHolding: true }
-                ? first.Check != LevelHold.Name
-                : usual.IsOnlyDrifting && first.Check != "drift"
-        );
-
-    private bool IsBack(LiveReason reason) =>
-        usual.OfLimit is not null
-        && usual.ValueOf(reason.Value) is { } now
-        && reason.Is is { } then
-        && 2 * Math.Abs(now - reason.Usual.Average()) < Math.Abs(now - then);
-
     // After a short rest, only another mode or value renews the alarm.
     private bool HasNews(LiveAlarm cause, AlarmTime time) =>
-        usual.Begun.Bits != 0
+        detectors.Checks.Begun.Bits != 0
         && (
             (
                 (time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart
                 && !(_rested < s_postsApart && IsAsBefore(cause))
-                && IsFurtherFault
-            ) || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
+                && IsNewFinding
+            ) || (cause.Because is [var first, ..] && detectors.Explainer.ValueOf(first.Value) is null)
         );
 
     private bool IsAsBefore(LiveAlarm cause) =>
         !mode.IsAway
-        && usual.Reasons(isBegunFirst: false) is [var found, ..]
+        && detectors.Explainer.Reasons(isBegunFirst: false) is [var found, ..]
         && cause.Because is [var first, ..]
         && first.Value == found.Value;
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -10,7 +11,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 internal sealed class ClassCause(
     ShownName shown,
     ClassWatch classes,
-    UsualWatch usual,
+    DetectorEnsemble detectors,
     AlarmMode mode,
     Func<DateTimeOffset?> startOfNamed,
     bool isAtOnce = false
@@ -61,7 +62,7 @@ internal sealed class ClassCause(
         return cause is null || isNew
             ? LiveAlarm.Of(CauseKind.Class, shown.Text, text, severity, start ?? time.Utc) with
             {
-                Because = usual.Reasons(),
+                Because = detectors.Explainer.Reasons(),
             }
             : cause.With(shown.Text, text) with
             {

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Detecting.Levels;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 
@@ -11,7 +12,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <param name="isBarred">True during a named fault, a state's fault or a broken limit.</param>
 internal sealed class LevelAcceptance(
     MonitorRules terms,
-    UsualWatch usual,
+    DetectorEnsemble detectors,
     DeviceMemory? memory,
     Action<LiveQuestion> ask,
     Func<bool> isBarred
@@ -36,17 +37,17 @@ internal sealed class LevelAcceptance(
     /// <summary>The last acceptance; null if there is none, or people have answered it.</summary>
     public AcceptedLevel? Last { get; private set; } = memory?.Accepted;
 
-    /// <summary>True if the present series can become usual without an answer.</summary>
-    /// <remarks>During a hold, that applies only to the other values.</remarks>
-    public bool IsPossible => IsUnanswered && usual is { IsDrifting: false, IsStuck: false } && (usual.IsHolding || !usual.HadGrossLevel);
+    private AlarmFeedback Feedback => Series is { IsFault: true } ? AlarmFeedback.Fault : AlarmFeedback.None;
 
-    private bool IsUnanswered => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred();
+    private bool CountsTime => terms.AcceptAfter != TimeSpan.MaxValue && Series is not null && !isBarred();
+
+    private bool MayLearn => CountsTime && AlarmPolicy.MayLearn(detectors.Assess(), Feedback);
 
     /// <summary>The words that say what becomes of the alarm without an answer; empty if time changes nothing anyway.</summary>
     /// <param name="isAway">True while the machine is in another mode than at the alarm's beginning.</param>
     public string NoticeOf(bool isAway) =>
-        IsUnanswered && (usual.HadGrossLevel || (isAway && usual.HasHeldValue)) ? CauseText.Waiting
-        : IsPossible ? _notice
+        CountsTime && AlarmPolicy.NeedsFeedback(detectors.Assess(), Feedback, isAway) ? CauseText.Waiting
+        : MayLearn ? _notice
         : string.Empty;
 
     /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
@@ -54,21 +55,21 @@ internal sealed class LevelAcceptance(
     public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false, bool wasCovered = false)
     {
         string[] values = [.. cause.Because.Select(static reason => reason.Value)];
-        var lasted = usual.Lasted(time.Seen);
+        var lasted = detectors.Assess().Lasted(time.Seen);
         var goesOn =
             Series is { } last
             && time.Utc - last.To <= s_longestBreak
             && (last.IsFault || time.Utc - last.From < LiveHistory.Remembered)
             && values.Take(1).Any(last.Values.Contains);
-        if (goesOn && Series is { IsFault: false } before && usual.IsGross && !IsDaily(before, time.Utc - lasted))
+        if (goesOn && Series is { IsFault: false } before && detectors.Checks.Daily?.IsGross == true && !IsDaily(before, time.Utc - lasted))
         {
             goesOn = false;
         }
 
-        Series = goesOn ? Series : new(values, time.Utc - lasted - usual.Step, time.Utc, wasCovered ? 0 : lasted.TotalSeconds, isFault);
+        Series = goesOn ? Series : new(values, time.Utc - lasted - detectors.Step, time.Utc, wasCovered ? 0 : lasted.TotalSeconds, isFault);
         if (Series is { IsFault: true })
         {
-            usual.Confirm();
+            detectors.Feedback.IsFaultConfirmed = true;
         }
     }
 
@@ -80,11 +81,11 @@ internal sealed class LevelAcceptance(
         if (alarm[CauseKind.Behaviour]?.Acknowledged is not null && Series is { IsFault: false } acknowledged)
         {
             Series = acknowledged with { IsFault = true };
-            usual.Confirm();
+            detectors.Feedback.IsFaultConfirmed = true;
         }
 
         var isOn = alarm.IsFound(CauseKind.Behaviour);
-        if (Series is { } series && (isBarred() || usual.IsStuck || usual.IsOnlyHolding))
+        if (Series is { } series && (isBarred() || AlarmPolicy.RestartsAcceptance(detectors.Assess())))
         {
             Series = series with { From = time.Utc, To = isOn ? time.Utc : series.To, Seconds = 0 };
         }
@@ -110,7 +111,7 @@ internal sealed class LevelAcceptance(
 
     /// <summary>The time until the next look. An alarm that is about to end gets none.</summary>
     public TimeSpan UntilDue(TimeSpan now) =>
-        _countedAt is not null && IsPossible && Series is { } series && !usual.IsEnding
+        _countedAt is not null && MayLearn && Series is { } series && detectors.Assess().IsAnomalous
             ? TimeSpan.FromSeconds(Math.Max(terms.AcceptAfter.TotalSeconds - series.Seconds, (_lookAt - now).TotalSeconds))
             : TimeSpan.MaxValue;
 
@@ -118,28 +119,28 @@ internal sealed class LevelAcceptance(
     /// <param name="rows">The device's history, back to the series and to <see cref="MovingValues.Reach"/>.</param>
     public LiveAlarmEnd? TryAccept(LiveAlarm cause, IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
     {
-        rows = usual.Comparer.AtThisPoint(rows);
+        rows = detectors.Baseline.Comparer.AtThisPoint(rows);
         HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
 
         // A check may stay on for hours after its value is back. Then there is nothing to accept.
-        var outside = usual.Reasons().Where(static one => IsOutside(one) && one.Check != LevelHold.Name);
+        var outside = detectors.Explainer.Reasons().Where(static one => IsOutside(one) && one.Check != LevelHold.Name);
         var reason = outside.OrderBy(static one => one.Expected is not null).FirstOrDefault();
         if (
-            !IsPossible
+            !MayLearn
             || cause.Acknowledged is not null
             || reason is null
-            || usual.IsOftenGross(ofAlarm)
-            || usual.Ranges.Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
+            || detectors.Hold.IsOftenGross([.. ofAlarm.Select(row => detectors.Windows.Of(row.Values))])
+            || detectors.Baseline.Ranges.Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
         )
         {
             return null;
         }
 
-        if (usual.IsHolding && Series is { } series)
+        if (!AlarmPolicy.IsProblemOver(detectors.Assess(), Recovery.Learned) && Series is { } series)
         {
             // Only the other values become usual. The alarm goes on, and its windows stay unusual in the history.
             var answer = new GivenAnswer(string.Empty, series.From, utc, []) { IsUsual = true, IsByTime = true };
-            usual.Accept(answer, Array.ConvertAll(ofAlarm, static row => row.Values), wasAlarm: true, isPresent: true);
+            detectors.Feedback.Accept(answer, Array.ConvertAll(ofAlarm, static row => row.Values), wasAlarm: true, isPresent: true);
             return null;
         }
 
@@ -149,9 +150,9 @@ internal sealed class LevelAcceptance(
 
     /// <summary>The end of an alarm whose value has stayed while the checks have learned it; null if the value is back.</summary>
     public LiveAlarmEnd? OfLearned(LiveAlarm cause, DateTimeOffset utc) =>
-        usual.Settled is { } drift ? Accept(cause, drift, drift.Is, utc)
+        detectors.Explainer.SettledDrift is { } drift ? Accept(cause, drift, drift.Is, utc)
         : HasStayed(cause) && utc - cause.Time > terms.Detector.Hour * 2
-            ? Accept(cause, cause.Because[0], usual.ValueOf(cause.Because[0].Value), utc)
+            ? Accept(cause, cause.Because[0], detectors.Explainer.ValueOf(cause.Because[0].Value), utc)
         : MayHaveLearned(cause, utc)
             ? LiveAlarmEnd.Unchecked("the check has learned from this alarm's days, so the change may still be there")
         : null;
@@ -160,12 +161,12 @@ internal sealed class LevelAcceptance(
     public bool StillHolds(LiveQuestion question) =>
         question.Id == Last?.Id
         && question.Because is [{ Expected: null } reason, ..]
-        && (usual.ValueOf(reason.Value) is not { } now || IsOutside(reason with { Is = now }));
+        && (detectors.Explainer.ValueOf(reason.Value) is not { } now || IsOutside(reason with { Is = now }));
 
     /// <summary>True if the value that raised an alarm is still at that level.</summary>
     public bool HasStayed(LiveAlarm cause) =>
         cause.Because is [{ Is: { } then, Expected: null } reason, ..]
-        && usual.ValueOf(reason.Value) is { } now
+        && detectors.Explainer.ValueOf(reason.Value) is { } now
         && (now > reason.AlarmAbove || now < reason.AlarmBelow)
         && 2 * Math.Abs(now - then) < Math.Abs(now - OldLevelOf(reason));
 
@@ -178,7 +179,7 @@ internal sealed class LevelAcceptance(
             Last = null;
             if (answer.IsUsual == false)
             {
-                usual.TakeBack(last.Modes);
+                detectors.Feedback.TakeBack(last.Modes);
                 Series = last.Series with { To = answer.To };
             }
         }
@@ -195,7 +196,7 @@ internal sealed class LevelAcceptance(
         if (answer.IsUsual == false && Series is { } series && Overlaps(series, answer))
         {
             Series = series with { IsFault = false };
-            usual.Confirm(isFault: false);
+            detectors.Feedback.IsFaultConfirmed = false;
         }
     }
 
@@ -239,9 +240,9 @@ internal sealed class LevelAcceptance(
     {
         var text = ChangeOf(reason, level);
         var series = Series ?? new([], cause.Time, utc, 0);
-        Last = new(AlarmPeriod.IdOf(cause) ?? string.Empty, series with { To = utc }, usual.Modes);
+        Last = new(AlarmPeriod.IdOf(cause) ?? string.Empty, series with { To = utc }, detectors.Baseline.Range.Save().Modes);
         Series = null;
-        usual.NoteMoved(reason.Value);
+        detectors.Feedback.NoteMoved(reason.Value);
         ask(new(Last.Id, utc, "unusual", 0, terms.AllClasses, [reason]) { Text = text });
         return LiveAlarmEnd.Accepted(text);
     }

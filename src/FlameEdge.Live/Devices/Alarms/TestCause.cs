@@ -1,8 +1,10 @@
+using FlameEdge.Live.Devices.Anomalies;
+
 namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause that the command <c>test</c> raises for a moment.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class TestCause(ShownName shown, UsualWatch usual) : ICauseSource
+internal sealed class TestCause(ShownName shown, DetectorEnsemble detectors) : ICauseSource
 {
     /// <summary>The end of the test on the monitor's clock.</summary>
     public TimeSpan? Until { get; set; }
@@ -15,7 +17,7 @@ internal sealed class TestCause(ShownName shown, UsualWatch usual) : ICauseSourc
         cause
         ?? LiveAlarm.Of(CauseKind.Test, shown.Text, new("test alarm"), AlarmWords.Warning, time.Utc) with
         {
-            Because = usual.Limits(),
-            Checks = usual.ReadyChecks,
+            Because = detectors.Explainer.Limits(),
+            Checks = detectors.Explainer.ReadyChecks,
         };
 }

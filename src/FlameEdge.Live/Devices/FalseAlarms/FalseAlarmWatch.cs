@@ -1,4 +1,7 @@
 using System.Globalization;
+using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -8,7 +11,7 @@ namespace FlameEdge.Live.Devices.FalseAlarms;
 /// <summary>Remembers the false alarms of one device, and covers unusual behaviour that is like them. Not thread-safe.</summary>
 /// <remarks>The checks do not learn a brief false alarm. That would also widen them for other values and sides, and hide faults.</remarks>
 /// <param name="memory">The stored state of an earlier run; null for none.</param>
-internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, DeviceJournal journal, FalseAlarmMemory? memory)
+internal sealed class FalseAlarmWatch(MonitorRules terms, DetectorEnsemble detectors, DeviceJournal journal, FalseAlarmMemory? memory)
 {
     /// <summary>The most excursions that a device remembers. Beyond that, the oldest answers go.</summary>
     public const int MaxAnswered = 128;
@@ -30,18 +33,20 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
     /// <param name="hasAlarm">True if the device has an alarm for unusual behaviour already. Nothing is covered then.</param>
     public void Look(bool hasAlarm, DateTimeOffset utc)
     {
-        if (!usual.IsOn)
+        if (!detectors.IsOn)
         {
             _isOpen = false;
             Cover = null;
             return;
         }
 
-        Cover = hasAlarm || usual.IsHolding || usual.IsDrifting || usual.IsOnlyRisen ? null : Cover;
-        if (_version != usual.Version)
+        var found = detectors.Assess();
+        var maySuppress = !hasAlarm && AlarmPolicy.MaySuppress(found);
+        Cover = maySuppress ? Cover : null;
+        if (_version != detectors.Version)
         {
-            _version = usual.Version;
-            Follow(hasAlarm, utc);
+            _version = detectors.Version;
+            Follow(found.IsAnomalous, maySuppress, utc);
         }
     }
 
@@ -56,7 +61,8 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
             Remove(known => known.Overlaps(answer) || peaks.Exists(known.Covers));
         }
 
-        var goesOn = _isOpen && (!usual.IsEnding || usual.HasGrossLevel);
+        var found = detectors.Assess();
+        var goesOn = _isOpen && (found.IsAnomalous || found.Has(ReasonCodes.Gross));
         List<Episode> added =
         [
             .. from one in meant
@@ -110,11 +116,11 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
         }
     }
 
-    private void Follow(bool hasAlarm, DateTimeOffset utc)
+    private void Follow(bool isAnomalous, bool maySuppress, DateTimeOffset utc)
     {
-        var time = usual.WindowTime ?? utc;
+        var time = detectors.Latest.Time ?? utc;
         var isNew = !_isOpen;
-        List<Excursion> found = usual.IsEnding && !isNew ? [] : [.. usual.Findings().Select(one => Excursion.Of(one, time))];
+        List<Excursion> found = !isAnomalous && !isNew ? [] : [.. detectors.Explainer.Findings().Select(one => Excursion.Of(one, time))];
         if (isNew)
         {
             _recent.Add(new(time, time, []));
@@ -130,9 +136,9 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
         {
             Cover = null;
         }
-        else if (isNew && !hasAlarm && !usual.IsHolding && !usual.IsDrifting && covers is [{ } first, ..])
+        else if (isNew && maySuppress && covers is [{ } first, ..])
         {
-            Cover = $"like the false alarm of {DayOf(first.From, utc)}: {AlarmWords.Reasons(usual.Reasons())}";
+            Cover = $"like the false alarm of {DayOf(first.From, utc)}: {AlarmWords.Reasons(detectors.Explainer.Reasons())}";
             journal.Cover(Cover);
         }
     }
@@ -140,7 +146,7 @@ internal sealed class FalseAlarmWatch(MonitorRules terms, UsualWatch usual, Devi
     // What is covered at present becomes an alarm, unless the remaining answers cover it too.
     private void Remove(Predicate<Episode> isMeant)
     {
-        _answered.FindAll(isMeant).ForEach(known => usual.Unlearn(known.Id));
+        _answered.FindAll(isMeant).ForEach(known => detectors.Baseline.Range.Unlearn(known.Id));
         _answered.RemoveAll(isMeant);
         Cover = _isOpen && Array.TrueForAll(_recent[^1].Peaks, peak => _answered.Exists(known => known.Covers(peak))) ? Cover : null;
     }

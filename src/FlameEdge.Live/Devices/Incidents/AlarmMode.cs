@@ -1,10 +1,11 @@
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 
 namespace FlameEdge.Live.Devices.Incidents;
 
 /// <summary>Decides whether a machine has been sound for long enough in the mode in which one cause began. Not thread-safe.</summary>
 /// <param name="stored">The mark of an earlier run; null for none.</param>
-internal sealed class AlarmMode(UsualWatch usual, StateWatch states, ModeMark? stored)
+internal sealed class AlarmMode(DetectorEnsemble detectors, StateWatch states, ModeMark? stored)
 {
     // A value that has cooled during a rest may need longer to rise again. So the machine must work for this many times its rest.
     private const int TimesRest = 3;
@@ -32,14 +33,15 @@ internal sealed class AlarmMode(UsualWatch usual, StateWatch states, ModeMark? s
     /// <summary>True if a cause that is not found may end.</summary>
     public bool IsOver =>
         Mark is not { } mark
-        || Overdue is not null
+        || IsOverdue
         || (!IsAway && mark.BackSeconds >= Math.Min(TimesRest * mark.LongestAwaySeconds, s_longestProof.TotalSeconds));
+
+    /// <summary>True if the cause's mode has not come back for days.</summary>
+    public bool IsOverdue => Mark?.AwaySeconds >= s_longestRest.TotalSeconds;
 
     /// <summary>The end of a cause whose mode has not come back; otherwise null.</summary>
     public LiveAlarmEnd? Overdue =>
-        Mark?.AwaySeconds >= s_longestRest.TotalSeconds
-            ? LiveAlarmEnd.Unchecked($"the mode in which it began has not come back for {TimeWords.Of(s_longestRest)}")
-            : null;
+        IsOverdue ? LiveAlarmEnd.Unchecked($"the mode in which it began has not come back for {TimeWords.Of(s_longestRest)}") : null;
 
     /// <summary>The time without a window that counts as a rest.</summary>
     /// <param name="step">The usual time between windows; zero if it is not known.</param>
@@ -63,14 +65,14 @@ internal sealed class AlarmMode(UsualWatch usual, StateWatch states, ModeMark? s
             return;
         }
 
-        if (passed > GapOf(usual.Step))
+        if (passed > GapOf(detectors.Step))
         {
-            mark = Away(mark, passed - usual.Step);
-            passed = usual.Step;
+            mark = Away(mark, passed - detectors.Step);
+            passed = detectors.Step;
         }
 
         Mark =
-            states.IsIn(mark.States) && usual.Comparer.IsLike(mark.Window, window)
+            states.IsIn(mark.States) && detectors.Baseline.Comparer.IsLike(mark.Window, window)
                 ? mark with
                 {
                     AwaySeconds = null,

@@ -1,29 +1,37 @@
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 
 namespace FlameEdge.Live.Devices.Incidents;
 
 /// <summary>The incident of one device, with the modes in which its causes began. Not thread-safe.</summary>
 internal sealed class DeviceIncident
 {
-    private readonly UsualWatch _usual;
+    private readonly DetectorEnsemble _detectors;
     private float[] _window;
     private TimeSpan? _windowAt;
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
-    public DeviceIncident(MonitorRules terms, ShownName shown, UsualWatch usual, StateWatch states, LimitWatch limits, DeviceMemory? memory)
+    public DeviceIncident(
+        MonitorRules terms,
+        ShownName shown,
+        DetectorEnsemble detectors,
+        StateWatch states,
+        LimitWatch limits,
+        DeviceMemory? memory
+    )
     {
         // The values of a stored window have other places after a change of the fields.
         var hasSameValues = memory?.Usual?.Values?.SequenceEqual(terms.Values) != false;
         _window =
             hasSameValues && memory?.Unusual?.Window is { } last && last.Length >= terms.Values.Count ? last[..terms.Values.Count] : [];
-        _usual = usual;
+        _detectors = detectors;
         Life = new(terms, shown, memory?.Incident);
-        Limit = new(terms, usual, limits, ModeOf(memory?.LimitMode), memory?.IncidentLimit);
+        Limit = new(terms, detectors, limits, ModeOf(memory?.LimitMode), memory?.IncidentLimit);
         Class = ModeOf(memory?.ClassMode);
         Behaviour = ModeOf(memory?.BehaviourMode);
 
-        AlarmMode ModeOf(ModeMark? mark) => new(usual, states, hasSameValues || mark is null ? mark : mark with { Window = [] });
+        AlarmMode ModeOf(ModeMark? mark) => new(detectors, states, hasSameValues || mark is null ? mark : mark with { Window = [] });
     }
 
     public Incident Life { get; }
@@ -58,12 +66,12 @@ internal sealed class DeviceIncident
     public void Tick(TimeSpan seen, bool isSilent)
     {
         _windowAt ??= seen;
-        Class.IsStanding = Behaviour.IsStanding = !isSilent && seen - _windowAt > AlarmMode.GapOf(_usual.Step);
+        Class.IsStanding = Behaviour.IsStanding = !isSilent && seen - _windowAt > AlarmMode.GapOf(_detectors.Step);
     }
 
     /// <summary>The time until the machine counts as standing if no window comes.</summary>
     public TimeSpan UntilStanding(TimeSpan seen) =>
-        AlarmMode.GapOf(_usual.Step) - (seen - _windowAt) is { Ticks: >= 0 } left ? left : TimeSpan.MaxValue;
+        AlarmMode.GapOf(_detectors.Step) - (seen - _windowAt) is { Ticks: >= 0 } left ? left : TimeSpan.MaxValue;
 
     /// <summary>Notes the mode of each new cause, and forgets that of each ended one.</summary>
     public void Follow(DeviceAlarm alarm, DateTimeOffset utc)

@@ -1,11 +1,12 @@
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Anomalies;
 
 namespace FlameEdge.Live.Devices.Incidents;
 
 /// <summary>Keeps a broken limit in its incident until the machine is sound in the mode in which it broke. Not thread-safe.</summary>
 /// <remarks>The fields of the limit do not count for that mode, because a lasting fault may have been learned as a mode itself.</remarks>
 /// <param name="stored">The state of an earlier run; null for none.</param>
-internal sealed class IncidentLimit(MonitorRules terms, UsualWatch usual, LimitWatch limits, AlarmMode mode, LimitMemory? stored)
+internal sealed class IncidentLimit(MonitorRules terms, DetectorEnsemble detectors, LimitWatch limits, AlarmMode mode, LimitMemory? stored)
 {
     // Limits are checked at each reading, but the next window may still contain earlier readings.
     private readonly int _lag = terms.Window is { Samples: 1, Seconds: null } ? 0 : 2;
@@ -21,7 +22,7 @@ internal sealed class IncidentLimit(MonitorRules terms, UsualWatch usual, LimitW
     public DateTimeOffset? Acknowledged =>
         Memory is { HasRested: true } known && !limits.Faults.Fields.Except(known.Fields).Any() ? known.Cause.Acknowledged : null;
 
-    private bool IsOver => mode.IsOver && (_windowsWithin >= _lag || !usual.HasModes);
+    private bool IsOver => mode.IsOver && (_windowsWithin >= _lag || !detectors.Baseline.Range.HasModes);
 
     /// <summary>Counts the time of a window.</summary>
     public void Take(float[] window, TimeSpan passed)

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Anomalies;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
@@ -25,32 +26,32 @@ internal static class DetectorSpeed
 
     private static void Measure(TextWriter output, string name, TelemetrySettings dataset)
     {
-        var watch = new UsualWatch(MonitorRules.Of(new(), dataset), null, TimeSpan.Zero);
+        var detectors = new DetectorEnsemble(MonitorRules.Of(new(), dataset), null, TimeSpan.Zero);
         var random = new PortableRandom(1);
         var days = new List<(double Microseconds, long Bytes)>();
         for (var day = 0; day < Days; day++)
         {
             HistoryRow[] rows = [.. Enumerable.Range(day * WindowsOfDay, WindowsOfDay).Select(window => RowOf(window, random))];
             var began = Environment.CpuUsage.TotalTime;
-            Take(watch, rows.AsSpan(0, 1));
+            Take(detectors, rows.AsSpan(0, 1));
             var allocated = GC.GetAllocatedBytesForCurrentThread();
-            Take(watch, rows.AsSpan(1));
+            Take(detectors, rows.AsSpan(1));
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
             days.Add(((Environment.CpuUsage.TotalTime - began).TotalMicroseconds / WindowsOfDay, allocated / WindowsOfDay));
-            watch.Learn(rows, TimeSpan.FromDays(day + 1));
+            detectors.Baseline.Fit(rows, TimeSpan.FromDays(day + 1));
         }
 
         var middle = days.Skip(FirstDays).Order().ElementAt((Days - FirstDays) / 2);
-        var state = watch.SaveChecks()?.Length / 1000;
+        var state = detectors.Checks.Save()?.Length / 1000;
         output.WriteLine(FormattableString.Invariant($"| {name} | {middle.Microseconds:0.0} | {middle.Bytes} | {state} |"));
     }
 
-    private static void Take(UsualWatch watch, ReadOnlySpan<HistoryRow> rows)
+    private static void Take(DetectorEnsemble detectors, ReadOnlySpan<HistoryRow> rows)
     {
         foreach (var row in rows)
         {
-            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
-            watch.Tick(row.Time - DateTimeOffset.UnixEpoch);
+            detectors.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
+            detectors.Tick(row.Time - DateTimeOffset.UnixEpoch);
         }
     }
 
