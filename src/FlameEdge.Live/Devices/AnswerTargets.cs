@@ -52,8 +52,21 @@ internal sealed class AnswerTargets(
         _recent.Enqueue(row);
     }
 
-    /// <summary>Takes the last window of an earlier run. On a slow sensor it may be the only one of an alarm.</summary>
-    public void Restore(HistoryRow row) => _recent.Enqueue(row);
+    /// <summary>Takes the question and the last window of an earlier run. On a slow sensor that may be an alarm's only window.</summary>
+    public void Restore(DeviceMemory? memory, MonitorRules terms)
+    {
+        // The values of a stored window have other places after a change of the fields.
+        if (memory is null || memory.Usual?.Values?.SequenceEqual(terms.Values) == false)
+        {
+            return;
+        }
+
+        Question = terms.QuestionsPerDay > 0 ? memory.Question : null;
+        if (memory.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
+        {
+            _recent.Enqueue(new(time, window[..terms.Values.Count], IsUnusual: false));
+        }
+    }
 
     /// <summary>The time of the newest window at or before the given time; the given time if no such window is known.</summary>
     /// <remarks>In whole milliseconds, as the history stores it.</remarks>

@@ -37,7 +37,7 @@ internal sealed class ComparedHistory(Lock gate, ModelInUse model, WatchedDevice
         lock (gate)
         {
             var (now, utc) = clock();
-            return devices.At(level)?.Recall(rows, now, utc) ?? rows;
+            return devices.At(level)?.Windows.Numbers.Recall(rows, now, utc) ?? rows;
         }
     }
 }

@@ -135,7 +135,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
             _receipts.Restore(marks);
             _posts.Impaired.Restore(dataset);
             _devices.Restore(memories, Now, _time.GetUtcNow());
-            if (_devices.All.Where(static device => device.HasLostChecks).Select(static device => device.Shown).ToList() is [_, ..] lost)
+            if (_devices.All.Where(static device => device.Detectors.Checks.Daily?.IsDamaged == true).Select(static device => device.Shown).ToList() is [_, ..] lost)
             {
                 Lines.TryAdd(
                     $"the stored checks of {AlarmWords.Some(lost)} in '{_terms.Dataset}' are damaged, or of a newer release. "
@@ -220,7 +220,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
                 CheckLimits(sender, features);
             }
 
-            if (sender.TakeEarlier(_terms.Join(features, values), _time.GetUtcNow()) is { } row)
+            if (sender.Windows.TakeEarlier(_terms.Join(features, values), _time.GetUtcNow()) is { } row)
             {
                 sender.Record.TakeLate(row, origin, Recent, Now);
             }
@@ -253,7 +253,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
     {
         lock (_gate)
         {
-            return _devices.Named(device)?.Preview(field, value, Now) ?? true;
+            return _devices.Named(device)?.Status.Preview(field, value, Now) ?? true;
         }
     }
 
@@ -263,7 +263,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             var sender = _devices.Named(device);
-            sender?.NoteAvailability(state, Now);
+            sender?.Silence.NoteAvailability(state, Now);
             if (sender is null || state is Availability.Online or Availability.Reachable)
             {
                 return;
@@ -394,14 +394,14 @@ internal sealed partial class DatasetMonitor : IWindowObserver
         {
             var utc = _time.GetUtcNow();
             var now = Now;
-            if (GetOrAdd(device, now) is { } sender && sender.Visible(features) is { } window)
+            if (GetOrAdd(device, now) is { } sender && sender.Windows.Visible(features) is { } window)
             {
                 var raw = _terms.Raw is { } inputs ? RawOf(inputs, samples, values, window) : null;
                 var named = _model.ClassOf(window, sender.Level, raw);
                 named = sender.Bearing is { } bearing ? bearing.Checked(named) : named;
                 CheckLimits(sender, window);
-                sender.Use(_model.Numbers, now);
-                if (sender.Take(window, named, _model, now, utc, raw) is { } row)
+                sender.Windows.Use(_model.Numbers, now);
+                if (sender.Windows.Take(window, named, _model, now, utc, raw) is { } row)
                 {
                     // The clock of a replay follows its rows.
                     sender.Record.Take(row, _terms.IsReplayed ? origin with { Seconds = null } : origin, Recent, now);
@@ -432,7 +432,7 @@ internal sealed partial class DatasetMonitor : IWindowObserver
                 return;
             }
 
-            if (sender.Take(media.Summary, named, _model, Now, utc) is { } row)
+            if (sender.Windows.Take(media.Summary, named, _model, Now, utc) is { } row)
             {
                 taken = (sender.Level, row);
                 sender.Record.TakeSummary(row);

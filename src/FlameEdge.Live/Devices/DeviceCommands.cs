@@ -93,7 +93,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private static void Pause(WatchedDevice device, TimeSpan length, TimeSpan now, DateTimeOffset utc)
     {
-        device.Pause(now + length);
+        device.PausedUntil = now + length;
         device.Journal.Pause(TimeWords.Of(length), utc + length);
     }
 
@@ -110,7 +110,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             return $"no false alarm {ReceivedText.Quote(id)} is remembered; the device's history lists the ids under 'falseAlarms'";
         }
 
-        found.Answer = new("usual", 0, utc) { Undone = true };
+        found.Status.Answer = new("usual", 0, utc) { Undone = true };
         return null;
     }
 
@@ -180,7 +180,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         foreach (var device in broken)
         {
             device.Journal.Repair(note);
-            device.Repair(now, utc);
+            device.Sources.Repair(new(now, device.Clock.Seen(now), utc));
         }
 
         return broken.Count > 0 ? null
@@ -242,7 +242,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         }
 
         // The successor loses its own history, so a mix-up of the two must not pass.
-        if (successor == old || successor.Age(now) >= old.Age(now) || successor.SilentFor(now) >= old.SilentFor(now))
+        if (successor == old || successor.Clock.Age(now) >= old.Clock.Age(now) || successor.Silence.Lasted(now) >= old.Silence.Lasted(now))
         {
             return $"{successor.Shown} must be newer than {old.Shown}, and must have sent after it; send this to the replaced device";
         }

@@ -45,7 +45,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         {
             var kinds = devices.All.SelectMany(static device => device.Causes.Causes).Select(static cause => cause.Kind);
             return (
-                devices.All.CountBy(static device => device.Condition).ToDictionary(StringComparer.Ordinal),
+                devices.All.CountBy(static device => device.Status.Condition).ToDictionary(StringComparer.Ordinal),
                 kinds.CountBy(static kind => kind).ToDictionary(StringComparer.Ordinal)
             );
         }
@@ -75,7 +75,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
     {
         lock (gate)
         {
-            return devices.At(level)?.Modes ?? [];
+            return devices.At(level)?.Status.Modes ?? [];
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
     {
         lock (gate)
         {
-            return devices.At(level)?.FalseAlarms.Shown(utc) ?? [];
+            return devices.At(level)?.Sources.FalseAlarms.Shown(utc) ?? [];
         }
     }
 
@@ -120,7 +120,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
     {
         lock (gate)
         {
-            return devices.At(level)?.Usual ?? [];
+            return devices.At(level)?.Status.Ranges ?? [];
         }
     }
 }

@@ -247,7 +247,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     {
         var isCovered = _shared.Covers(device);
         var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
-        var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
+        var state = device.Status.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
         var ends = device.Causes.TakeEnds();
         var isPosted = PostAlarm(device.Level, isCovered ? null : alarm, ends);
         var whole = terms.HasDevices ? device.Causes.OfIncident : impaired.AddTo(device.Causes.OfIncident);
@@ -346,9 +346,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         string? kind = null
     )
     {
-        if (_posted.IsDue(level, state, device?.ShowsValues == true, now))
+        if (_posted.IsDue(level, state, device?.Status.ShowsValues == true, now))
         {
-            var values = device?.Values;
+            var values = device?.Status.Values;
             var shown = device?.Captions.Of([.. values?.Keys ?? [], .. state.States?.Keys ?? []]);
             var json = LivePost.Of(
                 state with

@@ -71,7 +71,7 @@ internal sealed class DeviceQueue(bool isPlayed)
         }
 
         var untilTick = Soonest.Of(latest, device.UntilTick(now, utc));
-        var untilDue = untilTick > TimeSpan.Zero ? device.UntilDue(now) : TimeSpan.Zero;
+        var untilDue = untilTick > TimeSpan.Zero ? device.Timers.UntilDue(now) : TimeSpan.Zero;
         if (untilDue > TimeSpan.Zero)
         {
             place.IsAwake = false;
@@ -102,13 +102,13 @@ internal sealed class DeviceQueue(bool isPlayed)
         return due;
     }
 
-    /// <summary>The shortest <see cref="WatchedDevice.UntilDue"/> of all devices.</summary>
+    /// <summary>The shortest <see cref="DeviceTimers.UntilDue"/> of all devices.</summary>
     public TimeSpan UntilDue(TimeSpan now)
     {
         var until = _byDue.First is { } first && first.At != TimeSpan.MaxValue ? first.At - now : TimeSpan.MaxValue;
         foreach (var place in _awake)
         {
-            until = place.IsAwake ? Soonest.Of(until, place.Device.UntilDue(now)) : until;
+            until = place.IsAwake ? Soonest.Of(until, place.Device.Timers.UntilDue(now)) : until;
         }
 
         return until;

@@ -27,10 +27,10 @@ internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Caus
     public bool IsUnusual => !IsResting && Array.Exists(Causes, static cause => cause.Is(CauseKind.Behaviour));
 
     public static DeviceSnapshot Take(WatchedDevice device) =>
-        new(device.Unusual, device.Alarm is null ? [] : CausesOf(device.Causes), device.Causes.TakeEnds())
+        new(device.Status.Score, device.Alarm is null ? [] : CausesOf(device.Causes), device.Causes.TakeEnds())
         {
             Incident = device.Causes.Incident is { IsOpen: true } open ? open : null,
-            Cover = device.FalseAlarms.Cover,
+            Cover = device.Sources.FalseAlarms.Cover,
             Level = device.Level,
             Period = device.Targets.Behaviour,
             IsResting = device.Causes.IsResting(CauseKind.Behaviour),

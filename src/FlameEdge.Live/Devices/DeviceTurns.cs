@@ -84,7 +84,7 @@ internal sealed class DeviceTurns(
 
         foreach (var device in devices.WakeAll())
         {
-            device.ExcuseSilence(from, _counted.To);
+            device.Silence.Excuse(from, _counted.To);
         }
 
         _counted.To = from;
@@ -105,7 +105,7 @@ internal sealed class DeviceTurns(
         Excuse(now);
         return true;
 
-        bool IsUnproven(WatchedDevice device) => device.UntilSilent(now) is var left && left < TimeSpan.Zero && now + left > lastByteAt;
+        bool IsUnproven(WatchedDevice device) => device.Silence.Left(now) is var left && left < TimeSpan.Zero && now + left > lastByteAt;
     }
 
     /// <summary>Evaluates the devices that are due. The last turn before a stop evaluates and stores all.</summary>
@@ -226,7 +226,7 @@ internal sealed class DeviceTurns(
                 answers.TryAdd(acceptance);
             }
 
-            if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
+            if (device.IsSilent && device.Silence.Lasted(now) > ForgottenAfter)
             {
                 devices.Forget(device, $"it was silent for {TimeWords.Of(ForgottenAfter)}");
             }
@@ -240,16 +240,17 @@ internal sealed class DeviceTurns(
     {
         var silence = device.Causes[CauseKind.Silence];
         var before = device.Causes[CauseKind.Class];
-        device.Successor = device.IsSilent || device.UntilSilent(now) < TimeSpan.Zero ? devices.SuccessorOf(device, now)?.Shown : null;
-        var since = device.Since;
+        device.Silence.Successor =
+            device.IsSilent || device.Silence.Left(now) < TimeSpan.Zero ? devices.SuccessorOf(device, now)?.Shown : null;
+        var since = device.Transitions.Since;
         var isChanged = device.Tick(now, utc);
         _sawAlarm |= device.Alarm is not null;
-        if (!terms.IsReplayed && (isChanged || (!isPlayed && device.IsSaveDue(now))))
+        if (!terms.IsReplayed && (isChanged || (!isPlayed && device.Checkpoint.IsDue(now))))
         {
             devices.Note(device);
         }
 
-        if (isChanged || since != device.Since)
+        if (isChanged || since != device.Transitions.Since)
         {
             _news.Add(device);
         }
@@ -260,7 +261,7 @@ internal sealed class DeviceTurns(
         }
 
         return device.Causes[CauseKind.Class] is { } alarm && alarm.Time != before?.Time
-            ? utc - device.ClassLasted(now) - s_longestDelay
+            ? utc - device.Classes.Lasted(device.Clock.Seen(now)) - s_longestDelay
             : null;
     }
 }

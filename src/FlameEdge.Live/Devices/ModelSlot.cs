@@ -42,8 +42,8 @@ internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devi
 
             foreach (var device in devices.WakeAll())
             {
-                device.Use(model.Numbers, clock());
-                device.NameLast(model);
+                device.Windows.Use(model.Numbers, clock());
+                device.Windows.NameLast(model);
             }
         }
     }

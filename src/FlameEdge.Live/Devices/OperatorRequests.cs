@@ -85,7 +85,7 @@ internal sealed class OperatorRequests(
 
                 device.Lessons.Judge(answer, windows, isFitDue, utc);
                 device.Bearing?.Periods.Label(answer);
-                device.Answer = new(name, rows, utc)
+                device.Status.Answer = new(name, rows, utc)
                 {
                     From = answer.From,
                     To = answer.To,
@@ -126,7 +126,7 @@ internal sealed class OperatorRequests(
             device.Lessons.Undo(answer, windows);
             device.Bearing?.Periods.Unlabel(answer);
             device.Journal.Undo(WordOf(answer), answer.From, answer.To);
-            device.Answer = new(WordOf(answer), 0, utc)
+            device.Status.Answer = new(WordOf(answer), 0, utc)
             {
                 From = answer.From,
                 To = answer.To,

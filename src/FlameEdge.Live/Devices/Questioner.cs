@@ -57,7 +57,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
         _hours.Note(guess.Confidence, utc);
         if (guess.Confidence <= level && IsTime(utc) && device.Targets.CanBeAsked(utc) && IsNew(device, window))
         {
-            var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Reasons);
+            var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Detectors.Explainer.Reasons());
             _chosen = (device.Level, new(text, window), _chosen?.Since ?? utc, guess.Confidence);
         }
     }
@@ -105,7 +105,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
 
     // Two windows are alike if no value differs by more than its usual range. Nothing is asked until the ranges are known.
     private bool IsNew(WatchedDevice device, float[] window) =>
-        device.Usual is { Count: > 0 } usual
+        device.Status.Ranges is { Count: > 0 } usual
         && !_memory!.Windows.Any(asked =>
             asked.Length == window.Length
             && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))

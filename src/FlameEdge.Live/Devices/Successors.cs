@@ -17,7 +17,7 @@ internal sealed class Successors
         if (StemOf(device.Name) is not null)
         {
             _newest.Add(device);
-            _newest.Sort((one, other) => one.Age(now).CompareTo(other.Age(now)));
+            _newest.Sort((one, other) => one.Clock.Age(now).CompareTo(other.Clock.Age(now)));
             _newest.RemoveRange(Math.Min(_newest.Count, MaxCount), Math.Max(0, _newest.Count - MaxCount));
         }
     }
@@ -31,8 +31,8 @@ internal sealed class Successors
     public WatchedDevice? Of(WatchedDevice silent, TimeSpan now) =>
         _newest.FindLast(device =>
             !device.IsSilent
-            && device.ValuedFields == silent.ValuedFields
-            && silent.SilentFor(now) - device.Age(now) is var pause
+            && device.Silence.Fields.Valued == silent.Silence.Fields.Valued
+            && silent.Silence.Lasted(now) - device.Clock.Age(now) is var pause
             && pause > TimeSpan.Zero
             && pause < s_longestBreak
             && StemOf(device.Name) == StemOf(silent.Name)

@@ -43,7 +43,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
     {
         lock (gate)
         {
-            return [.. devices.All.Select(static device => (device.Level, device.QuietWindows))];
+            return [.. devices.All.Select(static device => (device.Level, device.Windows.QuietWindows))];
         }
     }
 

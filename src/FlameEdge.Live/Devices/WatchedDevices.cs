@@ -166,7 +166,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <remarks>It takes over the old topic level, under which the history, the journal and Home Assistant's entities stay.</remarks>
     public void HandOver(WatchedDevice old, WatchedDevice successor, TimeSpan now, DateTimeOffset utc)
     {
-        var memory = old.Save(now, utc, isLast: true);
+        var memory = old.Checkpoint.Save(now, utc, isLast: true);
         memory = memory with
         {
             GivenName = memory.GivenName ?? memory.DescribedName ?? old.Shown,
@@ -215,7 +215,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             .. _freed.TakeUnsaved(),
             .. _forgotten.Select(static level => (level, (DeviceMemory?)null)),
             .. (isAll ? _byName.Values : _unsaved.Select(Peek).OfType<WatchedDevice>()).Select(device =>
-                (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))
+                (device.Level, (DeviceMemory?)device.Checkpoint.Save(now, utc, isLast))
             ),
         ];
         _unsaved.Clear();
@@ -243,7 +243,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             return null;
         }
 
-        var device = Replace(standIn, composed, standIn.Save(now, utc, isLast: true), now, utc);
+        var device = Replace(standIn, composed, standIn.Checkpoint.Save(now, utc, isLast: true), now, utc);
         Note(device);
         posts.Announce(device);
         return device;

@@ -24,7 +24,7 @@ internal sealed record SpectrumParts(DateTimeOffset Time, List<double[]> Axes, L
 
     /// <summary>Copies the last burst of a device; null if it has none.</summary>
     public static SpectrumParts? Of(WatchedDevice? device) =>
-        device?.Bearing is { Burst: { } burst } bearing ? new(burst.Time, [.. burst.Axes], bearing.Used, [.. device.Usual]) : null;
+        device?.Bearing is { Burst: { } burst } bearing ? new(burst.Time, [.. burst.Axes], bearing.Used, [.. device.Status.Ranges]) : null;
 
     /// <summary>One message for each axis; without a burst, one message that has no field.</summary>
     /// <param name="mark">The id that the client gave its request.</param>
