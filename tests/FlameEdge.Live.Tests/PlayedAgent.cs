@@ -98,7 +98,7 @@ internal sealed class PlayedAgent
     {
         if (!IsListening)
         {
-            Monitor.Excuse();
+            Monitor.Turns.Excuse();
         }
 
         _intake.Tick();

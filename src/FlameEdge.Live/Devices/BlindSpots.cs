@@ -54,9 +54,14 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
         Post();
     }
 
-    /// <summary>Records that a new device has sent a value while the monitor is at its device limit.</summary>
-    public void Refuse(string name, TimeSpan now)
+    /// <summary>Gets or adds the device of this name. If the monitor is at its device limit, it records that and returns null.</summary>
+    public WatchedDevice? Admit(string name, TimeSpan now, DateTimeOffset utc)
     {
+        if (devices.GetOrAdd(name, now, utc) is { } device)
+        {
+            return device;
+        }
+
         if (_refusedAt is null)
         {
             Log($"has no place for {ReceivedText.Quote(name)}: {_noPlace}");
@@ -64,6 +69,7 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
 
         _refusedAt = now;
         Post();
+        return null;
     }
 
     /// <summary>Logs that a device's alarm for missing values has begun or has a new cause.</summary>

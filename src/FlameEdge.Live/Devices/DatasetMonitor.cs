@@ -1,8 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices.Captions;
-using FlameEdge.Live.Devices.Vibration;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -10,31 +8,19 @@ using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Watches all devices of a telemetry dataset and produces the messages to publish. Thread-safe; it never waits.</summary>
-internal sealed partial class DatasetMonitor : IWindowObserver
+/// <summary>Joins the parts that watch all devices of a telemetry dataset, and passes each input to its part.</summary>
+/// <remarks>Thread-safe; it never waits. <see cref="Turns"/> produces the messages to publish.</remarks>
+internal sealed class DatasetMonitor : IWindowObserver
 {
-    /// <summary>The longest interval between two turns. In a turn, the monitor evaluates the devices that are due.</summary>
-    public static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
-
-    // Up to this number, a whole turn costs little more than one of the devices with news.
-    private const int FewDevices = 64;
-
     private readonly Lock _gate = new();
-    private readonly MonitorRules _terms;
-    private readonly TimeProvider _time;
-    private readonly long _start;
+    private readonly MonitorClock _clock;
     private readonly DevicePosts _posts;
     private readonly WatchedDevices _devices;
-    private readonly DeviceTurns _turns;
-    private readonly BlindSpots _blind;
-    private readonly ClassPosts _classes;
-    private readonly HeldReceipts _receipts = new();
-    private readonly BacklogWait _backlog = new();
-    private readonly BurstPlaces _bursts;
-    private long _windows;
-    private bool _isTurnWanted = true;
-    private readonly ModelInUse _model = new();
-    private readonly Questioner _questions;
+    private readonly PresenceIntake _presence;
+    private readonly RuleIntake _rules;
+    private readonly WindowIntake _windows;
+    private readonly MediaIntake _media;
+    private long _windowCount;
 
     /// <param name="announcement">
     /// Builds a device's discovery message from its level, its name, the model's outputs and its captions; null for no discovery.
@@ -45,58 +31,37 @@ internal sealed partial class DatasetMonitor : IWindowObserver
         Func<string, string, ModelOutputs, DeviceCaptions?, byte[]>? announcement = null
     )
     {
-        _terms = terms;
-        _time = time;
-        _start = time.GetTimestamp();
+        Terms = terms;
+        var clock = new MonitorClock(time);
+        _clock = clock;
         var journal = new DatasetJournal(terms.Dataset, time);
-        _posts = new(terms, time.GetUtcNow(), new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
+        _posts = new(terms, clock.Utc, new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
         Recent = new(terms.Values, terms.Raw?.Length ?? 0);
         _devices = new(terms, _posts, Recent, journal);
-        _bursts = new(terms.Fields.Count);
-        _questions = new(terms, _devices);
-        _blind = new(terms, _devices, _posts);
-        _classes = new(terms.Dataset, _blind.Lines);
-        Model = new(_gate, _model, _devices, _posts, () => Now);
-        Requests = new(_gate, terms, _model, _devices, _posts, _questions, () => (Now, time.GetUtcNow()), HurryAll);
-        Overview = new(_gate, _devices, _blind);
-        _turns = new(terms, _devices, _posts, _questions, Requests.Answers, _blind);
-        Outlook = new(_gate, _devices, _turns, () => Now);
-        Lessons = new(_gate, _devices, () => Now);
-        Compared = new(_gate, _model, _devices, () => (Now, time.GetUtcNow()));
+        var model = new ModelInUse();
+        var questions = new Questioner(terms, _devices);
+        var blind = new BlindSpots(terms, _devices, _posts);
+        var classPosts = new ClassPosts(terms.Dataset, blind.Lines);
+        Lines = blind.Lines;
+        Model = new(_gate, model, _devices, _posts, () => clock.Now);
+        Requests = new(_gate, terms, model, _devices, _posts, questions, () => (clock.Now, clock.Utc), HurryAll);
+        Overview = new(_gate, _devices, blind);
+        var deviceTurns = new DeviceTurns(terms, _devices, _posts, questions, Requests.Answers, blind);
+        Turns = new(_gate, clock, _devices, _posts, classPosts, deviceTurns);
+        Outlook = new(_gate, _devices, deviceTurns, () => clock.Now);
+        Lessons = new(_gate, _devices, () => clock.Now);
+        Compared = new(_gate, model, _devices, () => (clock.Now, clock.Utc));
+        _presence = new(_gate, clock, _devices, blind, deviceTurns, Turns);
+        _rules = new(_gate, terms, clock, _devices, blind, deviceTurns, Turns);
+        _windows = new(_gate, terms, clock, _devices, blind, deviceTurns, Turns, _rules, model, questions, Recent);
+        _media = new(_gate, terms, clock, blind, deviceTurns, Turns, model, Model, classPosts, Recent);
     }
 
     /// <summary>The monitor's rules.</summary>
-    public MonitorRules Terms => _terms;
+    public MonitorRules Terms { get; }
 
-    /// <inheritdoc/>
-    public long AnsweredAt => Requests.AnsweredAt;
-
-    /// <inheritdoc/>
-    public bool KnowsAny
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _devices.KnowsAny;
-            }
-        }
-    }
-
-    /// <summary>The number of watched devices.</summary>
-    public int Count
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _devices.All.Count;
-            }
-        }
-    }
-
-    /// <summary>Called when a message must be published at once.</summary>
-    public Action Hurry { get; set; } = static () => { };
+    /// <summary>Evaluates the devices that are due, and returns what must be stored and published.</summary>
+    public MonitorTurns Turns { get; }
 
     /// <summary>Every window of the last hours.</summary>
     public RecentWindows Recent { get; }
@@ -120,369 +85,101 @@ internal sealed partial class DatasetMonitor : IWindowObserver
     public UsualLessons Lessons { get; }
 
     /// <summary>Lines for the log.</summary>
-    public RequestQueue<string> Lines => _blind.Lines;
+    public RequestQueue<string> Lines { get; }
 
-    private TimeSpan Now => _time.GetElapsedTime(_start);
+    /// <summary>The number of watched devices.</summary>
+    public int Count
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _devices.All.Count;
+            }
+        }
+    }
 
     /// <summary>The number of windows received since the monitor started.</summary>
-    public long Windows => Interlocked.Read(ref _windows);
+    public long Windows => Interlocked.Read(ref _windowCount);
+
+    public long AnsweredAt => Requests.AnsweredAt;
+
+    public bool KnowsAny => _presence.KnowsAny;
 
     /// <summary>Restores the devices from the state of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, DatasetMemory? dataset = null, ulong[]? marks = null)
     {
         lock (_gate)
         {
-            _receipts.Restore(marks);
+            Turns.Receipts.Restore(marks);
             _posts.Impaired.Restore(dataset);
-            _devices.Restore(memories, Now, _time.GetUtcNow());
-            if (_devices.All.Where(static device => device.Detectors.Checks.Daily?.IsDamaged == true).Select(static device => device.Shown).ToList() is [_, ..] lost)
+            _devices.Restore(memories, _clock.Now, _clock.Utc);
+            var damaged = _devices.All.Where(static device => device.Detectors.Checks.Daily?.IsDamaged == true);
+            if (damaged.Select(static device => device.Shown).ToList() is [_, ..] lost)
             {
                 Lines.TryAdd(
-                    $"the stored checks of {AlarmWords.Some(lost)} in '{_terms.Dataset}' are damaged, or of a newer release. "
+                    $"the stored checks of {AlarmWords.Some(lost)} in '{Terms.Dataset}' are damaged, or of a newer release. "
                         + "All checks but 'range' learn again from the start; check the disk"
                 );
             }
         }
     }
 
-    /// <inheritdoc/>
-    public void Impair(string? why)
-    {
-        lock (_gate)
-        {
-            _blind.Impair(why);
-        }
+    public bool Knows(string device) => _presence.Knows(device);
 
-        HurryAll();
-    }
+    public string LevelOf(string device) => _presence.LevelOf(device);
 
-    public bool TryBegin(TopicMessage message)
-    {
-        lock (_gate)
-        {
-            if (message.IsBacklog)
-            {
-                _backlog.Begin(Now);
-            }
+    public void Impair(string? why) => _presence.Impair(why);
 
-            return message.Receipt is not { } receipt || !_receipts.IsKnown(receipt);
-        }
-    }
+    public void NoteMessage(string device, FieldSigns fields) => _presence.NoteMessage(device, fields);
 
-    public void End(TopicMessage message)
-    {
-        lock (_gate)
-        {
-            _backlog.End();
-            if (message.Receipt is { } receipt)
-            {
-                _receipts.Add(receipt);
-            }
-        }
-    }
+    public void NoteAvailability(string device, Availability state) => _presence.NoteAvailability(device, state);
 
-    /// <summary>Acknowledges the readings whose alarms a turn has stored.</summary>
-    public void Acknowledge(ReceiptStep step)
-    {
-        List<Receipt> released;
-        lock (_gate)
-        {
-            released = _receipts.Release(step);
-        }
+    public bool Preview(string device, int field, double value) => _presence.Preview(device, field, value);
 
-        released.ForEach(static receipt => receipt.Send());
-    }
+    public bool TryBegin(TopicMessage message) => _rules.TryBegin(message);
 
-    public void TakeUnfinished(string device, UnfinishedWindow window)
-    {
-        lock (_gate)
-        {
-            if (!_terms.IsReplayed && Knows(device) && GetOrAdd(device, Now) is { IsPaused: false } sender)
-            {
-                sender.Record.TakeUnfinished(window, _terms.Values.Count, _time.GetUtcNow(), Recent, Now);
-            }
-        }
-    }
+    public void End(TopicMessage message) => _rules.End(message);
+
+    public void NoteState(string device, int state, string text, bool isNews) => _rules.NoteState(device, state, text, isNews);
+
+    public void NoteSamples(string device, int field, ReadOnlySpan<double> samples) => _rules.NoteSamples(device, field, samples);
+
+    public bool BreaksLimit(string device, int field, double value) => _rules.BreaksLimit(device, field, value);
+
+    public void NoteBurst(string device, double[][] window) => _windows.NoteBurst(device, window);
+
+    public void TakeUnfinished(string device, UnfinishedWindow window) => _windows.TakeUnfinished(device, window);
 
     public void TakeEarlier(string device, float[] features, double[] values, WindowOrigin origin)
     {
-        Interlocked.Increment(ref _windows);
-        LiveMetrics.AddWindows(_terms.Dataset, 1);
-        lock (_gate)
-        {
-            if (GetOrAdd(device, Now) is not { } sender)
-            {
-                return;
-            }
-
-            if (!origin.IsLate)
-            {
-                CheckLimits(sender, features);
-            }
-
-            if (sender.Windows.TakeEarlier(_terms.Join(features, values), _time.GetUtcNow()) is { } row)
-            {
-                sender.Record.TakeLate(row, origin, Recent, Now);
-            }
-        }
+        CountWindows(1);
+        _windows.TakeEarlier(device, features, values, origin);
     }
 
-    /// <inheritdoc/>
-    public void NoteMessage(string device, FieldSigns fields)
-    {
-        lock (_gate)
-        {
-            // A sender that has never sent a value is another kind of device, such as a lamp among thermometers.
-            var now = Now;
-            var sender = _devices.Named(device) ?? (fields.Valued == 0 ? null : GetOrAdd(device, now));
-            var wasBlind = sender?.IsBlind == true;
-            sender?.NoteMessage(fields, now);
-            if (!wasBlind || sender is not { IsBlind: false })
-            {
-                return;
-            }
-
-            _turns.Note(sender);
-        }
-
-        Hurry();
-    }
-
-    /// <inheritdoc/>
-    public bool Preview(string device, int field, double value)
-    {
-        lock (_gate)
-        {
-            return _devices.Named(device)?.Status.Preview(field, value, Now) ?? true;
-        }
-    }
-
-    /// <inheritdoc/>
-    public void NoteAvailability(string device, Availability state)
-    {
-        lock (_gate)
-        {
-            var sender = _devices.Named(device);
-            sender?.Silence.NoteAvailability(state, Now);
-            if (sender is null || state is Availability.Online or Availability.Reachable)
-            {
-                return;
-            }
-
-            _turns.Note(sender);
-        }
-
-        Hurry();
-    }
-
-    /// <inheritdoc/>
-    public void NoteState(string device, int state, string text, bool isNews)
-    {
-        lock (_gate)
-        {
-            var isValue = isNews && !StateText.IsMissing(text);
-            var sender = _devices.Named(device) ?? (isValue ? GetOrAdd(device, Now) : null);
-            if (isValue)
-            {
-                sender?.NoteState(Now);
-            }
-
-            // A new fault must not replace one that the journal does not have yet, or hide its end.
-            for (var step = 0; step < 2 && sender?.States.WouldHide(_terms.States[state], text) == true; step++)
-            {
-                _turns.TickAtOnce(sender, Now, _time.GetUtcNow());
-            }
-
-            if (sender?.States.Take(_terms.States[state], text, isNews) != true)
-            {
-                return;
-            }
-
-            sender.Record.Follow(sender.States.Values, _time.GetUtcNow());
-
-            // A fault during a pause changes no alarm, and the device may not send it again.
-            if (sender.States.Faults.IsChanged)
-            {
-                NoteFault(sender);
-            }
-
-            _turns.Note(sender);
-        }
-
-        Hurry();
-    }
-
-    /// <inheritdoc/>
-    public bool BreaksLimit(string device, int field, double value)
-    {
-        lock (_gate)
-        {
-            return _devices.Named(device)?.Limits.IsBrokenBy(field, value) == true;
-        }
-    }
-
-    /// <inheritdoc/>
-    public void NoteSamples(string device, int field, ReadOnlySpan<double> samples)
-    {
-        if (!_devices.HasLimits)
-        {
-            return;
-        }
-
-        lock (_gate)
-        {
-            var sender = _devices.Named(device);
-            sender?.Limits.Take(field, samples, Now, _backlog.IsReading);
-            if (sender is not { Limits.Faults.IsChanged: true })
-            {
-                return;
-            }
-
-            NoteFault(sender);
-            _turns.Note(sender);
-        }
-
-        Hurry();
-    }
-
-    /// <inheritdoc/>
-    public void NoteBurst(string device, double[][] window)
-    {
-        if (_terms.Vibration is not null)
-        {
-            lock (_gate)
-            {
-                _devices.Named(device)?.Bearing?.Take(window, _bursts, _time.GetUtcNow());
-            }
-        }
-    }
-
-    /// <inheritdoc/>
-    public bool Knows(string device)
-    {
-        lock (_gate)
-        {
-            return _devices.Named(device) is not null;
-        }
-    }
-
-    /// <inheritdoc/>
-    public string LevelOf(string device)
-    {
-        lock (_gate)
-        {
-            return _devices.Named(device)?.Level ?? _devices.FreeLevel(device);
-        }
-    }
-
-    /// <inheritdoc/>
     public void Take(string device, float[] features) => Take(device, features, []);
 
-    /// <inheritdoc/>
     public void Take(string device, float[] features, double[] values) => Take(device, features, values, []);
 
-    /// <inheritdoc/>
     public void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values, samples, default);
 
-    /// <inheritdoc/>
     public void Take(string device, float[] features, double[] values, float[] samples, WindowOrigin origin)
     {
-        Interlocked.Increment(ref _windows);
-        LiveMetrics.AddWindows(_terms.Dataset, 1);
-        features = _terms.Join(features, values);
-        lock (_gate)
-        {
-            var utc = _time.GetUtcNow();
-            var now = Now;
-            if (GetOrAdd(device, now) is { } sender && sender.Windows.Visible(features) is { } window)
-            {
-                var raw = _terms.Raw is { } inputs ? RawOf(inputs, samples, values, window) : null;
-                var named = _model.ClassOf(window, sender.Level, raw);
-                named = sender.Bearing is { } bearing ? bearing.Checked(named) : named;
-                CheckLimits(sender, window);
-                sender.Windows.Use(_model.Numbers, now);
-                if (sender.Windows.Take(window, named, _model, now, utc, raw) is { } row)
-                {
-                    // The clock of a replay follows its rows.
-                    sender.Record.Take(row, _terms.IsReplayed ? origin with { Seconds = null } : origin, Recent, now);
-                }
-
-                _questions.Offer(sender, window, named, _model.AnswerClasses(_terms), utc);
-                _turns.Note(sender);
-            }
-        }
-
-        Hurry();
+        CountWindows(1);
+        _windows.Take(device, features, values, samples, origin);
     }
 
-    /// <inheritdoc/>
     public void Take(string device, MediaMessage media)
     {
-        Interlocked.Add(ref _windows, media.Rows.Count);
-        LiveMetrics.AddWindows(_terms.Dataset, media.Rows.Count);
-
-        // A network may take long, and the alarms of all datasets wait while a turn waits for the lock.
-        var (named, why) = _model.ClassOf(media, LevelOf(device));
-        (string Level, HistoryRow Row)? taken = null;
-        lock (_gate)
-        {
-            var utc = _time.GetUtcNow();
-            if (GetOrAdd(device, Now) is not { } sender)
-            {
-                return;
-            }
-
-            if (sender.Windows.Take(media.Summary, named, _model, Now, utc) is { } row)
-            {
-                taken = (sender.Level, row);
-                sender.Record.TakeSummary(row);
-                foreach (var values in media.Rows)
-                {
-                    Recent.Add(sender.Level, row with { Values = values }, Now);
-                }
-            }
-
-            if (_terms.Model is not null)
-            {
-                _classes.Add(sender.Level, media, named, why, utc);
-            }
-
-            _turns.TickAtOnce(sender, Now, utc);
-        }
-
-        Hurry();
-        if (named is { Class: var old } && taken is { } kept)
-        {
-            Model.Trial?.Take(kept.Level, kept.Row, media, old);
-        }
+        CountWindows(media.Rows.Count);
+        _media.Take(device, LevelOf(device), media);
     }
 
-    private float[]? RawOf(RawInputs inputs, float[] samples, double[] values, float[] window) =>
-        inputs.Join(samples, values, field => samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField]));
+    private void HurryAll() => Turns.HurryAll();
 
-    private void CheckLimits(WatchedDevice device, float[] window)
+    private void CountWindows(int count)
     {
-        if (device.Limits.TakeWindow(window, Now, _backlog.IsReading))
-        {
-            NoteFault(device);
-        }
-    }
-
-    private void NoteFault(WatchedDevice device)
-    {
-        _devices.Note(device);
-        _receipts.NoteChange();
-        _backlog.NoteChange(Now);
-    }
-
-    private WatchedDevice? GetOrAdd(string name, TimeSpan now)
-    {
-        var device = _devices.GetOrAdd(name, now, _time.GetUtcNow());
-        if (device is null)
-        {
-            _blind.Refuse(name, now);
-        }
-
-        return device;
+        Interlocked.Add(ref _windowCount, count);
+        LiveMetrics.AddWindows(Terms.Dataset, count);
     }
 }

@@ -50,7 +50,7 @@ internal sealed class HistoryReplies(
 
         if (_waiting.Count > 0 || monitor.Requests.HistoryRequests.HasMore)
         {
-            monitor.Hurry();
+            monitor.Turns.Hurry();
         }
     }
 

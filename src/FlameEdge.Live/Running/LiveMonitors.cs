@@ -287,7 +287,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         var monitor = new DatasetMonitor(terms, time, announcement is null ? null : announcement.Of);
         monitor.Restore(own, wholes.GetValueOrDefault(terms.Dataset), marks.GetValueOrDefault(terms.Dataset));
         var run = new MonitorRun(monitor, _host with { LearnerOf = _collector.LearnerOf, Time = time }, history: _history);
-        monitor.Hurry = () =>
+        monitor.Turns.Hurry = () =>
         {
             if (!run.Pace.IsPolled)
             {
@@ -309,18 +309,18 @@ internal sealed class LiveMonitors : IAsyncDisposable
             // A program's readings need no broker, and the clock of a backlog jumps without any stall.
             if (hasStalled && ClockOf(monitor.Terms.Dataset) is { IsBehind: false })
             {
-                monitor.Excuse();
+                monitor.Turns.Excuse();
             }
         }
         else if (!_host.IsListening())
         {
-            monitor.Excuse(_host.BrokerQuiet());
+            monitor.Turns.Excuse(_host.BrokerQuiet());
         }
         else if (hasStalled || !_collector.IsReading(monitor.Terms.Dataset))
         {
-            monitor.Excuse();
+            monitor.Turns.Excuse();
         }
-        else if (monitor.WaitsForBroker(_host.BrokerQuiet()))
+        else if (monitor.Turns.WaitsForBroker(_host.BrokerQuiet()))
         {
             _host.Ping();
         }
@@ -331,7 +331,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         // A client may answer as soon as it receives a device's first state.
         await _requests.Listening.WaitAsync(cancellationToken);
         var hurried = Task.CompletedTask;
-        var pause = DatasetMonitor.Turn;
+        var pause = MonitorTurns.Interval;
         while (true)
         {
             // Without monitors, the loop needs no timer.
@@ -341,7 +341,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
                 hurried.WaitAsync,
                 cancellationToken
             );
-            while (_monitors.Select(static run => run.Monitor.UntilSettled).DefaultIfEmpty().Max() is { Ticks: > 0 } unsettled)
+            while (_monitors.Select(static run => run.Monitor.Turns.UntilSettled).DefaultIfEmpty().Max() is { Ticks: > 0 } unsettled)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(Math.Ceiling(unsettled.TotalMilliseconds)), _host.Time, cancellationToken);
             }
@@ -351,7 +351,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
             {
                 Volatile.Write(ref _turnBegan, _host.Time.GetTimestamp());
                 var confirm = _requests.Confirm;
-                pause = DatasetMonitor.Turn;
+                pause = MonitorTurns.Interval;
                 while (_gaps.TryTake(out var gap))
                 {
                     _host.Journal?.Add(_monitors.Length > 0 ? [gap] : []);
@@ -380,7 +380,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         var monitor = run.Monitor;
         var isBehind = run.Clock is { IsBehind: true };
         var untilLook = run.Pace.Look(isBehind, monitor.Windows);
-        var untilStored = DatasetMonitor.Turn - _host.Time.GetElapsedTime(run.Pace.WholeTurnAt);
+        var untilStored = MonitorTurns.Interval - _host.Time.GetElapsedTime(run.Pace.WholeTurnAt);
         if (isBehind && untilStored > TimeSpan.Zero)
         {
             await run.BacklogTurnAsync(cancellationToken);
@@ -388,7 +388,7 @@ internal sealed class LiveMonitors : IAsyncDisposable
         }
 
         if (
-            monitor.UntilTurn is { Ticks: > 0 } left
+            monitor.Turns.UntilTurn is { Ticks: > 0 } left
             && !monitor.Requests.Answers.HasMore
             && (run.Clock is null || untilStored > TimeSpan.Zero)
         )
@@ -398,10 +398,10 @@ internal sealed class LiveMonitors : IAsyncDisposable
         }
 
         // A turn may wait in a publish for as long as the broker is away, so the time counts from its start.
-        ExcuseIfNotListening(monitor, hasStalled: monitor.SinceTurn > s_longestStall);
+        ExcuseIfNotListening(monitor, hasStalled: monitor.Turns.SinceTurn > s_longestStall);
         run.Pace.WholeTurnAt = _host.Time.GetTimestamp();
         await run.TurnAsync(cancellationToken);
-        return Soonest.Of(DatasetMonitor.Turn, untilLook);
+        return Soonest.Of(MonitorTurns.Interval, untilLook);
     }
 
     // A turn stores the effect of all earlier requests, unless it has left answers for the next one.

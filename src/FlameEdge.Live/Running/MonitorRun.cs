@@ -112,12 +112,12 @@ internal sealed class MonitorRun
         if (!_hasTurned)
         {
             // The time before the first turn does not count as silence, because the agent was still starting.
-            _monitor.Excuse();
+            _monitor.Turns.Excuse();
             _hasTurned = true;
             await ReportingAsync(_empty.TurnAsync(cancellationToken));
         }
 
-        await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
+        await PublishAsync(_monitor.Turns.TakeDue(), isOfAll: true, cancellationToken);
         await ReportingAsync(_samples.TurnAsync(isEnding: false, cancellationToken));
         await ReportingAsync(_store.CopyAsync(MaxCopiesPerTurn, cancellationToken));
         await ReportingAsync(Journal.TidyAsync(cancellationToken).AsTask());
@@ -128,14 +128,14 @@ internal sealed class MonitorRun
     /// <summary>Stores and publishes the results of the changed devices only, and goes on with replies.</summary>
     public async Task TurnFreshAsync(CancellationToken cancellationToken)
     {
-        await PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
+        await PublishAsync(_monitor.Turns.TakeFresh(), isOfAll: false, cancellationToken);
         await _replies.SendAsync(cancellationToken);
     }
 
     /// <summary>Takes a turn of a backlog. The history reaches the disk with the next alarm, or in the next other turn.</summary>
     public async Task BacklogTurnAsync(CancellationToken cancellationToken)
     {
-        if (!_hasTurned || _held is null || _monitor.IsTurnWanted || _monitor.Requests.Answers.HasMore)
+        if (!_hasTurned || _held is null || _monitor.Turns.IsTurnWanted || _monitor.Requests.Answers.HasMore)
         {
             await TurnAsync(cancellationToken);
             return;
@@ -144,7 +144,7 @@ internal sealed class MonitorRun
         try
         {
             _held.IsHolding = true;
-            await PublishAsync(_monitor.TakeBacklog(), isOfAll: true, cancellationToken);
+            await PublishAsync(_monitor.Turns.TakeBacklog(), isOfAll: true, cancellationToken);
             await ReportingAsync(_samples.TurnAsync(isEnding: false, cancellationToken));
             await SumHoursAsync(cancellationToken);
         }
@@ -158,7 +158,7 @@ internal sealed class MonitorRun
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
     {
         await _answers.KeepAsync(cancellationToken);
-        await _history.AddAsync(_monitor.TakeDue().Rows, cancellationToken);
+        await _history.AddAsync(_monitor.Turns.TakeDue().Rows, cancellationToken);
         await LearnAsync(cancellationToken);
     }
 
@@ -168,7 +168,7 @@ internal sealed class MonitorRun
     {
         _monitor.Model.Use(null);
         _monitor.Model.Try(null);
-        var output = _monitor.TakeDue(isEnding: true);
+        var output = _monitor.Turns.TakeDue(isEnding: true);
         Record(output);
         _host.Notifier?.Take(output, _host.Agent.Value);
         await KeepAsync(output, cancellationToken);
@@ -373,7 +373,7 @@ internal sealed class MonitorRun
         // A broken disk must not hold up all further readings.
         if (output.Receipts is { } step && !storing.IsCanceled)
         {
-            _monitor.Acknowledge(step);
+            _monitor.Turns.Acknowledge(step);
         }
 
         await storing;

@@ -69,7 +69,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
             // Home Assistant has started. Some brokers send no retained messages to its subscription.
             foreach (var monitor in message.Payload.Span.SequenceEqual("online"u8) ? monitors() : [])
             {
-                monitor.AnnounceAgain();
+                monitor.Turns.AnnounceAgain();
             }
 
             return;

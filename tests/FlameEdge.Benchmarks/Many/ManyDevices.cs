@@ -102,7 +102,7 @@ internal static class ManyDevices
                 monitor.Take($"r{device}", [.. history[^1].Values]);
             }
 
-            monitor.TakeDue();
+            monitor.Turns.TakeDue();
             while (history.Count % StepsOfDay == 0 && monitor.Lessons.Due() is { } level)
             {
                 monitor.Lessons.Learn(level, history);

@@ -187,6 +187,6 @@ internal static class NoticeParsers
         monitor.Requests.Answer("a", text);
         monitor.Requests.Command("a", text);
         JournalRequest.Read(CommandText.WordsOf(text));
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
     }
 }

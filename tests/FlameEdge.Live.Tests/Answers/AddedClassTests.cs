@@ -218,11 +218,11 @@ public sealed class AddedClassTests
         };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), new DeviceAnnouncement(new TestBoard(), new("gw-1"), terms).Of);
         monitor.NoteMessage(string.Empty, FieldSigns.All);
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
 
         Assert.Null(await added.AddAsync("belt", terms.Classes, TestContext.Current.CancellationToken));
 
-        var announced = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery);
+        var announced = Assert.Single(monitor.Turns.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery);
         Assert.Contains("""["usual","ok","belt","unusual"]""", Encoding.UTF8.GetString(announced.Payload!), StringComparison.Ordinal);
     }
 

@@ -16,7 +16,7 @@ public sealed class DamagedChecksTests
     {
         var agent = Of(Measuring("'oil'"));
         await agent.SayAsync($"'oil':40");
-        var memory = Assert.Single(agent.Monitor.TakeDue(isEnding: true).Memories).Memory!; // The device is not forgotten.
+        var memory = Assert.Single(agent.Monitor.Turns.TakeDue(isEnding: true).Memories).Memory!; // The device is not forgotten.
         var monitor = new DatasetMonitor(agent.Monitor.Terms, agent.Time);
 
         monitor.Restore([keptBytes < 0 ? memory : memory with { Checks = memory.Checks?[..keptBytes] }]);

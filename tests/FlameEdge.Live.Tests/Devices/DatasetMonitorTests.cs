@@ -44,7 +44,7 @@ public sealed class DatasetMonitorTests
         {
             played.Play(Seconds(5));
             played.Time.Advance(Seconds(60));
-            played.Monitor.Excuse();
+            played.Monitor.Turns.Excuse();
             played.Turn();
         }
 

@@ -16,8 +16,8 @@ public sealed class DueDevicesTests
         var time = new TestClock();
         var monitor = new DatasetMonitor(Rules("1h") with { IsReplayed = true }, time);
         Array.ForEach(["a", "b"], device => Send(monitor, device, [4, 60]));
-        monitor.TakeDue();
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
+        monitor.Turns.TakeDue();
 
         Assert.Empty(TickedAfter(TimeSpan.FromMinutes(1)));
         Send(monitor, "b", [4, 60]);
@@ -29,7 +29,7 @@ public sealed class DueDevicesTests
         IEnumerable<string> TickedAfter(TimeSpan passed)
         {
             time.Advance(passed);
-            monitor.TakeDue();
+            monitor.Turns.TakeDue();
             return monitor.Outlook.Ticked.Select(static device => device.Name);
         }
     }
@@ -40,17 +40,17 @@ public sealed class DueDevicesTests
         var time = new TestClock();
         var monitor = new DatasetMonitor(Rules("1h"), time);
         Send(monitor, "a", [4, 60]);
-        monitor.TakeBacklog();
+        monitor.Turns.TakeBacklog();
         Assert.False(monitor.Outlook.TakeSawAlarm());
         time.Advance(TimeSpan.FromHours(2));
-        monitor.TakeBacklog();
+        monitor.Turns.TakeBacklog();
         Assert.True(monitor.Outlook.TakeSawAlarm());
 
         // If the program writes slowly, the agent's loop takes several turns before the next reading.
         Send(monitor, "a", [4, 60]);
         for (var turn = 0; turn < 5; turn++)
         {
-            monitor.TakeBacklog();
+            monitor.Turns.TakeBacklog();
         }
 
         Assert.Empty(monitor.Outlook.Ticked);
@@ -126,7 +126,7 @@ public sealed class DueDevicesTests
                 _ = wakesAll && monitor.Knows($"r{device}");
             }
 
-            var output = monitor.TakeDue();
+            var output = monitor.Turns.TakeDue();
             ticks += monitor.Outlook.Ticked.Length;
             history.AddRange(output.Rows);
             lines.AddRange(LinesOf(output).Select(line => $"{step}: {line}").Order(StringComparer.Ordinal));

@@ -126,7 +126,7 @@ public sealed class LearningStateTests
 
     private List<LiveState> Turn(DatasetMonitor monitor)
     {
-        var posts = monitor.TakeDue().Posts.Where(static post => post.Kind == LiveKind.State);
+        var posts = monitor.Turns.TakeDue().Posts.Where(static post => post.Kind == LiveKind.State);
         _time.Advance(TimeSpan.FromSeconds(1));
         return [.. posts.Select(static post => JsonSerializer.Deserialize(post.Payload, LiveJson.Default.LiveState)!)];
     }

@@ -40,9 +40,9 @@ public sealed class ManyDevicesTests
         time.Advance(TimeSpan.FromMinutes(2));
         monitor.Take("r7", [5, 60]);
 
-        Assert.Equal("r7", Assert.Single(monitor.TakeFresh().Posts).Level);
-        Assert.Empty(monitor.TakeFresh().Posts);
-        Assert.Equal(Devices, monitor.TakeDue().Posts.Count(static post => post.Kind == LiveKind.State));
+        Assert.Equal("r7", Assert.Single(monitor.Turns.TakeFresh().Posts).Level);
+        Assert.Empty(monitor.Turns.TakeFresh().Posts);
+        Assert.Equal(Devices, monitor.Turns.TakeDue().Posts.Count(static post => post.Kind == LiveKind.State));
     }
 
     [Fact]
@@ -52,15 +52,15 @@ public sealed class ManyDevicesTests
         var monitor = Watching(time);
         time.Advance(TimeSpan.FromMilliseconds(300));
         monitor.Take("r7", [5, 60]);
-        Assert.Equal(TimeSpan.FromMilliseconds(700), monitor.UntilTurn);
+        Assert.Equal(TimeSpan.FromMilliseconds(700), monitor.Turns.UntilTurn);
 
         monitor.Requests.Command("r7", "forget");
-        Assert.Equal(TimeSpan.Zero, monitor.UntilTurn);
-        Assert.All(monitor.TakeFresh().Posts, static post => Assert.Null(post.Payload));
+        Assert.Equal(TimeSpan.Zero, monitor.Turns.UntilTurn);
+        Assert.All(monitor.Turns.TakeFresh().Posts, static post => Assert.Null(post.Payload));
 
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
         time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(TimeSpan.Zero, monitor.UntilTurn);
+        Assert.Equal(TimeSpan.Zero, monitor.Turns.UntilTurn);
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class ManyDevicesTests
             monitor.Take($"r{device}", [4, 60]);
         }
 
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
         return monitor;
     }
 }

@@ -79,7 +79,7 @@ internal sealed class PlayedMonitor
     /// <summary>Takes what is due.</summary>
     public void Turn()
     {
-        var output = Monitor.TakeDue();
+        var output = Monitor.Turns.TakeDue();
         foreach (var (level, memory) in output.Memories)
         {
             if (memory is null)

@@ -83,7 +83,7 @@ public sealed class RestartTests
                 played.Monitor.NoteMessage("a", FieldSigns.All);
             }
 
-            var stored = played.Monitor.TakeDue().Memories.Count;
+            var stored = played.Monitor.Turns.TakeDue().Memories.Count;
             writes += second >= 600 ? stored : 0;
         }
 
@@ -100,7 +100,7 @@ public sealed class RestartTests
         before.Play(TimeSpan.FromSeconds(1), ("a", [1, 0]));
         before.Monitor.Requests.Command("a", "pause 100s");
         before.Time.Advance(TimeSpan.FromSeconds(20));
-        var memory = before.Monitor.TakeDue(isEnding: true).Memories.Single().Memory!;
+        var memory = before.Monitor.Turns.TakeDue(isEnding: true).Memories.Single().Memory!;
 
         var after = new PlayedMonitor(time: new(before.Time.GetUtcNow().AddSeconds(secondsLater)), memories: [memory]);
         after.Turn();

@@ -36,7 +36,10 @@ public sealed class AnnouncedClassesTests
     }
 
     private static IEnumerable<string> Announced(DatasetMonitor monitor) =>
-        monitor.TakeDue().Posts.Where(post => post.Kind == LiveKind.Discovery).Select(post => Encoding.UTF8.GetString(post.Payload ?? []));
+        monitor
+            .Turns.TakeDue()
+            .Posts.Where(post => post.Kind == LiveKind.Discovery)
+            .Select(post => Encoding.UTF8.GetString(post.Payload ?? []));
 
     private sealed class Named(params string[] classes) : IWindowClassifier
     {

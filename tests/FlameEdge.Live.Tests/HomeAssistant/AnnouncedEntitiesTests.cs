@@ -48,9 +48,9 @@ public sealed class AnnouncedEntitiesTests
         var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), announcement.Of);
 
         monitor.NoteMessage("oven-1", FieldSigns.All);
-        monitor.AnnounceAgain();
+        monitor.Turns.AnnounceAgain();
 
-        var messages = monitor.TakeDue().Posts.Where(static post => post.Kind == LiveKind.Discovery);
+        var messages = monitor.Turns.TakeDue().Posts.Where(static post => post.Kind == LiveKind.Discovery);
         Assert.Equal(
             ["""{"p":"sensor"}""", null],
             messages.Select(static post => JsonNode.Parse(post.Payload)?["cmps"]?["class"]?.ToJsonString())
@@ -106,11 +106,11 @@ public sealed class AnnouncedEntitiesTests
     {
         var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _, _) => [1]);
         monitor.NoteMessage("oven-1", FieldSigns.All);
-        monitor.TakeDue();
+        monitor.Turns.TakeDue();
 
         Assert.Null(monitor.Requests.Command("oven-1", "forget"));
 
-        Assert.Equal([LiveKind.Discovery, LiveKind.State], monitor.TakeDue().Posts.Take(2).Select(static post => post.Kind));
+        Assert.Equal([LiveKind.Discovery, LiveKind.State], monitor.Turns.TakeDue().Posts.Take(2).Select(static post => post.Kind));
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class AnnouncedEntitiesTests
 
         monitor.NoteMessage("oven-1", FieldSigns.All);
 
-        var message = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
+        var message = Assert.Single(monitor.Turns.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
         Assert.Equal("°C", (string?)JsonNode.Parse(message)?["cmps"]?["heat_value"]?["unit_of_meas"]);
     }
 
