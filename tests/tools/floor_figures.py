@@ -63,7 +63,7 @@ def figures_of(case: Case, name: str, seed: int, folder: Path, tool: Path, broke
     call(folder, tool, "job", "show", name, "--out", "fleet", *broker)
     call(folder, tool, "job", "delete", name, *broker)
     texts = [call(folder, tool, "model", "predict", f"{out}/predictor.onnx", "new.csv") for out in ("alone", "fleet")]
-    answers = [pd.read_csv(io.StringIO(text)) for text in texts]
+    answers = [pd.read_csv(io.StringIO(text), converters={"class": str}) for text in texts]
     return [case.score(rows.iloc[:, -1] if case.is_number else rows["class"]) for rows in answers]
 
 
