@@ -76,7 +76,7 @@ def line_of(name: str, case: Case, without: float, floored: float) -> str:
 
 def main() -> None:
     data, tool, agent = (Path(word).resolve() for word in sys.argv[1:4])
-    print("| set | figure | no floor | floor of five |")
+    print("| set | figure | no minimum | minimum of five |")
     print("|---|---|---:|---:|")
     with tempfile.TemporaryDirectory() as work, fleet(Path(work), tool, agent, sys.argv[4]) as broker:
         for path in sys.argv[5:] or SETS:
